@@ -64,9 +64,12 @@ pub struct Lesson {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Term {
     pub name: String,
+    /// Other forms of the term.
     #[serde(default)]
     pub also: Vec<String>,
+    /// The id of the lesson that introduces it.
     pub lesson: String,
+    /// Its definition.
     pub says: String,
     /// Its anchor on the glossary page.
     #[serde(skip_deserializing)]
@@ -77,6 +80,7 @@ pub struct Term {
 #[derive(Debug, Serialize)]
 pub struct Tool {
     pub name: String,
+    /// A description of what the tool does.
     pub says: String,
 }
 

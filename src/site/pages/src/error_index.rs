@@ -35,8 +35,10 @@ pub enum Area {
 pub struct KnownError {
     pub name: String,
     pub title: Option<String>,
+    /// Other names of the same error.
     #[serde(default)]
     pub also: Vec<String>,
+    /// The names or messages with which other client libraries report it, by library.
     #[serde(default)]
     pub clients: BTreeMap<String, Vec<String>>,
     pub area: Area,
@@ -44,6 +46,7 @@ pub struct KnownError {
     pub code: Option<i16>,
     #[serde(default)]
     pub retriable: bool,
+    /// An explanation of its cause.
     pub says: String,
     pub fix: String,
     #[serde(default)]
@@ -52,6 +55,7 @@ pub struct KnownError {
     pub run: Option<Run>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exercise: Option<String>,
+    /// Whether a mistake in a Compose file often causes it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub compose: bool,
     pub sample: String,

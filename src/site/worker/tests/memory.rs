@@ -63,13 +63,13 @@ impl Run {
             engine.initial_updates();
         }
         let create = format!("kafka-topics.sh {SERVER} --create --topic t --partitions 6 --replication-factor 3");
-        let write = format!(
+        let produce = format!(
             "kafka-producer-perf-test.sh --topic t --num-records 100000000 --record-size 100 --throughput {} \
              --command-property bootstrap.servers=localhost:9092",
             self.records_per_second
         );
-        let read = format!("kafka-console-consumer.sh {SERVER} --topic t --group g");
-        for (terminal, text) in [(0, create), (1, read), (0, write)] {
+        let consume = format!("kafka-console-consumer.sh {SERVER} --topic t --group g");
+        for (terminal, text) in [(0, create), (1, consume), (0, produce)] {
             engine.handle_request(&InputRequest::Apply(LabInput::Type { terminal, text }).into());
             (0..50).for_each(|_| drop(engine.advance(100_000)));
         }

@@ -9,10 +9,13 @@ use serde::Deserialize;
 /// The keys of the `[challenge]` table that describe an incident.
 #[derive(Debug, Deserialize)]
 pub(super) struct Incident {
+    /// The topics and applications that the learner can name as the cause.
     components: Components,
     alert: Option<Alert>,
+    /// The names of the dashboard's plots.
     #[serde(default)]
     pub(super) panels: Vec<String>,
+    /// A sentence for the debrief about an event that had nothing to do with the incident. It may be empty.
     #[serde(default)]
     pub(super) unrelated: String,
 }
@@ -20,7 +23,7 @@ pub(super) struct Incident {
 /// The accepted answers when the learner states the cause: any of these components combined with any of these faults.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Statements {
+pub(super) struct AcceptedDiagnoses {
     pub(super) components: Vec<String>,
     pub(super) faults: Vec<String>,
 }
@@ -29,8 +32,10 @@ pub(super) struct Statements {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct EvidenceSpec {
+    /// The explanation that the debrief shows with the command.
     pub(super) text: String,
     pub(super) command: String,
+    /// The regular expression that its output must match.
     pub(super) shows: String,
 }
 

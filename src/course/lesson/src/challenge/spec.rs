@@ -2,7 +2,7 @@
 
 use super::{
     action::Action,
-    incident::{EvidenceSpec, Incident, Statements},
+    incident::{AcceptedDiagnoses, EvidenceSpec, Incident},
 };
 use crate::{Lesson, LessonError};
 use ottla_lab::HarmKind;
@@ -47,9 +47,11 @@ struct Table {
 #[serde(deny_unknown_fields)]
 struct RequirementTable {
     text: String,
+    /// A description of how the requirement is checked.
     method: String,
     #[serde(rename = "lesson")]
     _lesson: Option<String>,
+    /// Sets of placeholder values. The actions of `run` are played once for each set.
     #[serde(default)]
     each: Vec<Values>,
     run: Vec<Value>,
@@ -95,8 +97,9 @@ pub(super) struct Cause {
     #[serde(default)]
     pub(super) title: String,
     pub(super) lesson: Option<String>,
+    /// The answers that count as correct when the learner names the cause.
     #[serde(default)]
-    pub(super) statements: Vec<Statements>,
+    pub(super) statements: Vec<AcceptedDiagnoses>,
     #[serde(default)]
     pub(super) evidence: Vec<EvidenceSpec>,
     /// The harm to each application that no repair can avoid.

@@ -96,14 +96,14 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     ("largest_increase_key TOPIC [CLASS]", |r| excerpt(r.largest_increase()?.0.as_bytes())),
     ("aborted TOPIC", |r| r.count_outcome(TransactionOutcome::Aborted)),
     ("uncommitted TOPIC", |r| r.count_outcome(TransactionOutcome::Open)),
-    ("acknowledged TOPIC", |r| text(r.acknowledged().sum::<u32>())),
+    ("acknowledged TOPIC", |r| text(r.acked_batch_sizes().sum::<u32>())),
     ("longest_pause TOPIC", |r| text(r.longest_pause_ms() / 1000)),
     ("longest_without_producer TOPIC", |r| text(r.longest_without_producer_ms() / 1000)),
-    ("batches TOPIC", |r| text(r.acknowledged().count())),
+    ("batches TOPIC", |r| text(r.acked_batch_sizes().count())),
     ("lost TOPIC", |r| text(r.facts.ledger.lost_in(r.args.topic))),
     ("duplicates TOPIC", |r| text(r.facts.ledger.duplicated_in(r.args.topic))),
-    ("received TOPIC [NUMBER]", |r| text(r.received()?.count())),
-    ("first_received TOPIC [NUMBER]", |r| text(r.received()?.min()?)),
+    ("received TOPIC [NUMBER]", |r| text(r.received_offsets()?.count())),
+    ("first_received TOPIC [NUMBER]", |r| text(r.received_offsets()?.min()?)),
     ("application NAME VALUE", |r| match r.args.value {
         "status" => {
             let row = r.facts.lab.applications().into_iter().find(|row| row.name == r.args.name)?;
@@ -336,14 +336,14 @@ impl<'a> Reading<'a> {
     }
 
     /// The number of records in each acknowledged batch.
-    fn acknowledged(self) -> impl Iterator<Item = u32> {
+    fn acked_batch_sizes(self) -> impl Iterator<Item = u32> {
         let partitions =
             self.facts.activity.acknowledged().iter().filter(move |((topic, _), _)| topic == self.args.topic);
         partitions.flat_map(|(_, batches)| batches).map(|batch| batch.records)
     }
 
     /// The offsets that a consumer of the topic has received. `NUMBER` selects it: 1 (the default) is the newest, 2 the one before.
-    fn received(self) -> Option<impl Iterator<Item = i64>> {
+    fn received_offsets(self) -> Option<impl Iterator<Item = i64>> {
         let activity = self.facts.activity;
         let mut consumers = activity.commands().iter().rev().filter(|run| {
             let consumer = activity.behavior(run.pid).and_then(|program| program.consumer.as_ref());

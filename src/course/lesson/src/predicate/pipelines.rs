@@ -93,7 +93,7 @@ impl PipelinePredicate {
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
             PipelinePredicate::Indexed { topic, index, at_least, again } => {
-                facts.indexed(topic, index, *at_least, *again)
+                facts.check_indexed_once(topic, index, *at_least, *again)
             }
             PipelinePredicate::IndexedTwice { index } => {
                 let duplicated = facts.document_counts(index).values().filter(|(count, _)| *count > 1).count();
@@ -139,7 +139,7 @@ impl Facts<'_> {
         all
     }
 
-    fn indexed(&self, topic: &str, index: &str, at_least: u32, needs_redelivery: bool) -> Verdict {
+    fn check_indexed_once(&self, topic: &str, index: &str, at_least: u32, needs_redelivery: bool) -> Verdict {
         let Some(records) = self.records_of(topic) else { return Verdict::Missing(no_topic(topic)) };
         let documents = self.document_counts(index);
         let values = records.iter().filter_map(|(_, record)| std::str::from_utf8(record.value.as_deref()?).ok());

@@ -142,7 +142,7 @@ impl ProgressPredicate {
 
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         match self {
-            ProgressPredicate::ResumedWhereCommitted { group } => facts.resumed(group),
+            ProgressPredicate::ResumedWhereCommitted { group } => facts.resumed_at_committed_offset(group),
             ProgressPredicate::BeganByPolicy { topic, policy } => {
                 let mut events = facts.activity.members().steps().iter();
                 let has_happened = events.any(|event| match &event.what {
@@ -210,7 +210,7 @@ impl Facts<'_> {
         commits.last()
     }
 
-    fn resumed(&self, group: &str) -> Verdict {
+    fn resumed_at_committed_offset(&self, group: &str) -> Verdict {
         let mut missing = match self.member_events(group).any(|event| matches!(event.what, MemberEvent::Committed(..)))
         {
             true => msg!(goal_not_resumed, group),

@@ -68,7 +68,7 @@ impl SegmentPredicate {
             SegmentPredicate::SegmentDumped { topic, file } => {
                 done_if(facts.segment_dumped(topic, file), || msg!(goal_segment_not_dumped, file, topic))
             }
-            SegmentPredicate::Compacted { topic, at_least } => facts.compacted(topic, *at_least),
+            SegmentPredicate::Compacted { topic, at_least } => facts.check_compaction(topic, *at_least),
             SegmentPredicate::TombstoneVanished { topic } => facts.tombstone_removed(topic),
         }
     }
@@ -150,7 +150,7 @@ impl<'a> Facts<'a> {
         self.leaders(topic).map(|replica| log(replica.partition, replica.log_start_offset)).collect()
     }
 
-    fn compacted(&self, topic: &str, at_least: u32) -> Verdict {
+    fn check_compaction(&self, topic: &str, at_least: u32) -> Verdict {
         let logs = self.logs(topic);
         if logs.is_empty() {
             return Verdict::Missing(no_topic(topic));

@@ -58,7 +58,7 @@ impl SharingPredicate {
         match self {
             SharingPredicate::PartitionShared { topic, members } => {
                 let mut members_by_partition: OrderedMap<(&str, i32), OrderedSet<Pid>> = OrderedMap::new();
-                for acquired in facts.acquired(topic) {
+                for acquired in facts.acquired_records(topic) {
                     members_by_partition.entry((&acquired.group, acquired.partition)).or_default().insert(acquired.pid);
                 }
                 let max = members_by_partition.values().map(OrderedSet::len).max().unwrap_or(0) as u64;
@@ -68,9 +68,9 @@ impl SharingPredicate {
             }
             SharingPredicate::Redelivered { topic } => {
                 let is_redelivered = |ack: &AcknowledgedRecord| {
-                    facts.acquired(topic).any(|acquired| is_same_record(acquired, ack) && acquired.at > ack.at)
+                    facts.acquired_records(topic).any(|acquired| is_same_record(acquired, ack) && acquired.at > ack.at)
                 };
-                let mut released = facts.acknowledged(topic, AcknowledgeType::Released).peekable();
+                let mut released = facts.acknowledged_records(topic, AcknowledgeType::Released).peekable();
                 let has_no_release = released.peek().is_none();
                 done_if(released.any(is_redelivered), || match has_no_release {
                     true => msg!(goal_not_released, topic),
@@ -79,7 +79,7 @@ impl SharingPredicate {
             }
             SharingPredicate::GivenUp { topic, deliveries } => facts.delivery_limit_reached(topic, *deliveries),
             SharingPredicate::RecordRejected { topic } => {
-                let is_done = facts.acknowledged(topic, AcknowledgeType::Rejected).next().is_some();
+                let is_done = facts.acknowledged_records(topic, AcknowledgeType::Rejected).next().is_some();
                 done_if(is_done, || msg!(goal_no_record_rejected, topic))
             }
         }
@@ -91,12 +91,12 @@ fn is_same_record(acquired: &AcquiredRecord, ack: &AcknowledgedRecord) -> bool {
 }
 
 impl<'a> Facts<'a> {
-    fn acquired(&self, topic: &str) -> impl Iterator<Item = &'a AcquiredRecord> {
+    fn acquired_records(&self, topic: &str) -> impl Iterator<Item = &'a AcquiredRecord> {
         let topic = topic.to_owned();
         self.activity.share_history().acquired().iter().filter(move |acquired| acquired.topic == topic)
     }
 
-    fn acknowledged(
+    fn acknowledged_records(
         &self,
         topic: &str,
         acknowledge_type: AcknowledgeType,
@@ -107,10 +107,11 @@ impl<'a> Facts<'a> {
     }
 
     fn delivery_limit_reached(&self, topic: &str, deliveries: u32) -> Verdict {
-        let last_delivery =
-            |ack: &AcknowledgedRecord| self.acquired(topic).filter(|acquired| is_same_record(acquired, ack)).last();
+        let last_delivery = |ack: &AcknowledgedRecord| {
+            self.acquired_records(topic).filter(|acquired| is_same_record(acquired, ack)).last()
+        };
         let is_last = |acquired: &AcquiredRecord, ack: &AcknowledgedRecord| acquired.at <= ack.at;
-        let released = self.acknowledged(topic, AcknowledgeType::Released);
+        let released = self.acknowledged_records(topic, AcknowledgeType::Released);
         let released = released.filter_map(|ack| last_delivery(ack).filter(|acquired| is_last(acquired, ack)));
         let max = released.map(|acquired| u64::from(acquired.deliveries.unsigned_abs())).max().unwrap_or(0);
         done_if(max >= u64::from(deliveries), || msg!(goal_delivery_attempts, count = max, wanted = deliveries, topic))

@@ -101,7 +101,7 @@ impl ProgramRequirement {
             return if is_looping || may_fail_soon { running() } else { not_done(failure.or(Some(mistake))) };
         }
         let name = self.free().and_then(|free| Some((free.value.clone(), typed.get(&free.name)?.value.clone())));
-        let is_task_command = self.is_lenient && self.extra(&typed).next().is_none();
+        let is_task_command = self.is_lenient && self.extra_arguments(&typed).next().is_none();
         let is_over = run.exit.is_some() || lab.now() >= id.at().plus_millis(CONNECT_MS);
         match self.outcome_of(lab, id.at(), run, &typed) {
             Err(status) if !(is_task_command && is_over) => Err(status),
@@ -143,7 +143,7 @@ impl ProgramRequirement {
                 || self.significant_options.contains(&extra.name)
                 || ["--help", "--version", "--dry-run"].contains(&&*extra.name)
         };
-        self.extra(typed).find(matters).map(|extra| Mistake::ExtraArgument(extra.written.clone()))
+        self.extra_arguments(typed).find(matters).map(|extra| Mistake::ExtraArgument(extra.written.clone()))
     }
 
     /// In a Docker lab, a client must run on the network that the task names.
@@ -162,7 +162,7 @@ impl ProgramRequirement {
         wanted.name == ADDRESS && is_list(&wanted.value) && actual.is_some_and(|actual| is_list(&actual.value))
     }
 
-    fn extra<'a>(&self, typed: &'a Arguments) -> impl Iterator<Item = &'a Argument> {
+    fn extra_arguments<'a>(&self, typed: &'a Arguments) -> impl Iterator<Item = &'a Argument> {
         typed
             .all
             .iter()

@@ -101,9 +101,9 @@ impl Requirement {
             Requirement::Input(input) => return input.judge(attempts),
             Requirement::Code(code) => return code.judge(attempts),
             Requirement::File(path) => {
-                (succeeded(attempts, |line| attempts.lab.file_len(line.terminal, path) > Some(0)), "")
+                (find_successful_line(attempts, |line| attempts.lab.file_len(line.terminal, path) > Some(0)), "")
             }
-            Requirement::Shell(name) => (succeeded(attempts, |line| uses(&line.text, name)), name.as_str()),
+            Requirement::Shell(name) => (find_successful_line(attempts, |line| uses(&line.text, name)), name.as_str()),
         };
         match judgement {
             Err(status) if !status.is_running => not_done(line_mistake(attempts, program, status.mistake)),
@@ -124,7 +124,7 @@ pub(super) fn uses(line: &str, name: &str) -> bool {
 }
 
 /// The first command line that passes `test` and exited with status 0.
-fn succeeded(attempts: Attempts<'_>, test: impl Fn(&ottla_lab::TypedLine) -> bool) -> Judgement {
+fn find_successful_line(attempts: Attempts<'_>, test: impl Fn(&ottla_lab::TypedLine) -> bool) -> Judgement {
     let found = attempts.in_step().find(|(_, action)| {
         let Action::Line(line) = action else { return false };
         attempts.lab.command_line(line.number).is_some_and(|command| command.status == Some(0)) && test(line)

@@ -50,7 +50,7 @@ impl Notices {
         if product == Product::Site {
             for path in BUNDLES.map(|bundle| root.join(bundle)) {
                 let reason = "the comment with the licences is missing".to_owned();
-                groups.extend(bundled(&read(&path)?).ok_or(Error::Malformed { path, reason })?);
+                groups.extend(parse_bundle_notices(&read(&path)?).ok_or(Error::Malformed { path, reason })?);
             }
         }
         groups.sort_by(|a, b| a.libraries.cmp(&b.libraries));
@@ -61,7 +61,7 @@ impl Notices {
 }
 
 /// The notices that `tools/bundles/build.mjs` writes at the start of a bundle.
-fn bundled(bundle: &str) -> Option<Vec<Group>> {
+fn parse_bundle_notices(bundle: &str) -> Option<Vec<Group>> {
     let (comment, _) = bundle.strip_prefix("/*!")?.split_once("\n*/")?;
     let (_, notices) = comment.split_once("\n\n")?;
     let group = |notice: &str| {
@@ -98,9 +98,10 @@ mod tests {
 
     #[test]
     fn a_bundle_must_start_with_its_notices() {
-        let groups = bundled("/*! Generated\n\na 1, b 2\n\nMIT\n\nText\n\n---\n\nc 3\n\nISC\n*/\ncode").unwrap();
+        let groups =
+            parse_bundle_notices("/*! Generated\n\na 1, b 2\n\nMIT\n\nText\n\n---\n\nc 3\n\nISC\n*/\ncode").unwrap();
         assert_eq!(groups[0].libraries, ["a 1", "b 2"]);
         assert_eq!([&groups[0].texts[0], &groups[1].texts[0]], ["MIT\n\nText", "ISC"]);
-        assert!(bundled("code").is_none());
+        assert!(parse_bundle_notices("code").is_none());
     }
 }

@@ -94,7 +94,7 @@ impl FilesState {
         self.start_next()
     }
 
-    fn checked(&mut self, result: Result<UploadTarget, FileError>) -> Vec<Effect> {
+    fn handle_upload_check(&mut self, result: Result<UploadTarget, FileError>) -> Vec<Effect> {
         match result {
             Ok(UploadTarget { path, exists: false }) => self.write(path),
             Ok(UploadTarget { path, exists: true }) => {
@@ -179,7 +179,7 @@ impl State {
             }
             FilesUpdate::UploadChecked { name, result } => {
                 let is_first = files.queue.front().is_some_and(|(first, _)| *first == name);
-                if is_first && files.phase == Phase::Checking { files.checked(result) } else { Vec::new() }
+                if is_first && files.phase == Phase::Checking { files.handle_upload_check(result) } else { Vec::new() }
             }
             FilesUpdate::Uploaded { path, written } if files.phase == Phase::Writing => {
                 self.is_modified = true;
@@ -220,7 +220,7 @@ mod tests {
         engine(FilesRequest::CheckUpload { directory: String::new(), name: name.into(), size: 1 })
     }
 
-    fn checked(name: &str, exists: bool) -> FilesUpdate {
+    fn check_response(name: &str, exists: bool) -> FilesUpdate {
         FilesUpdate::UploadChecked { name: name.into(), result: Ok(UploadTarget { path: name.into(), exists }) }
     }
 
@@ -238,12 +238,12 @@ mod tests {
     fn a_file_is_replaced_only_after_confirmation() {
         let mut state = uploading(&["a", "b", "c"]);
         let upload = |path: &str| lab(LabInput::Upload { path: path.into(), content: b"x"[..].into() });
-        assert_eq!(receive(&mut state, checked("a", false)), [upload("a")]);
+        assert_eq!(receive(&mut state, check_response("a", false)), [upload("a")]);
         assert_eq!(receive(&mut state, FilesUpdate::Uploaded { path: "a".into(), written: true })[0], check("b"));
-        assert_eq!(receive(&mut state, checked("b", true)), [Effect::Focus(SKIP_BUTTON)]);
+        assert_eq!(receive(&mut state, check_response("b", true)), [Effect::Focus(SKIP_BUTTON)]);
         assert_eq!(state.apply(Action::Files(FileAction::Navigate("tmp".into()))), []);
         assert_eq!(state.apply(Action::Files(FileAction::Replace(false)))[0], check("c"));
-        receive(&mut state, checked("c", true));
+        receive(&mut state, check_response("c", true));
         assert_eq!(state.apply(Action::Files(FileAction::Replace(true)))[0], upload("c"));
         receive(&mut state, FilesUpdate::Uploaded { path: "c".into(), written: false });
         let outcomes: Vec<bool> = state.files.outcomes.iter().map(Result::is_ok).collect();
@@ -255,7 +255,7 @@ mod tests {
     fn pending_uploads_never_reach_another_lab() {
         let mut state = uploading(&["a"]);
         open_lab(&mut state);
-        assert_eq!(receive(&mut state, checked("a", false)), []);
+        assert_eq!(receive(&mut state, check_response("a", false)), []);
         assert_eq!(state.dialog, None);
     }
 }

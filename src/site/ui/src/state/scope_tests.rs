@@ -34,7 +34,7 @@ fn rewind(state: &mut State) {
     );
 }
 
-fn recovered(can_restart_step: bool) -> Notice {
+fn recovery_notice(can_restart_step: bool) -> Notice {
     Notice::Recovered { reason: RecoveryReason::TooSlow, can_restart_step }
 }
 
@@ -60,7 +60,7 @@ fn panels_and_notices_end_with_their_run() {
     for (name, change) in changes {
         let mut state = lesson();
         branch(&mut state);
-        receive(&mut state, SessionUpdate::Notice(recovered(true)).into());
+        receive(&mut state, SessionUpdate::Notice(recovery_notice(true)).into());
         receive(&mut state, SessionUpdate::Notice(Notice::StorageFull).into());
         state.apply(Action::Inspect(Some(Inspected::Why(Symptom::Down(1), None))));
         state.apply(Action::Xray(3));
@@ -111,7 +111,7 @@ fn a_resumed_run_is_not_presented_as_a_restart() {
     let block = &state.terminals.all[0].buffer.blocks()[0];
     assert_eq!((block.predates_restart, block.lines[0].number, state.setup_end_us()), (false, Some(4), 2));
     assert!(state.notices.all().is_empty());
-    receive(&mut state, SessionUpdate::Notice(recovered(false)).into());
+    receive(&mut state, SessionUpdate::Notice(recovery_notice(false)).into());
     assert_eq!(state.notices.all(), [PageNotice::RecoveredLesson(RecoveryReason::TooSlow)]);
 }
 

@@ -148,10 +148,10 @@ impl State {
 
     /// The selected starting point while the cards are offered, and afterwards the one that was started.
     pub fn starting_point(&self) -> Option<&'static StartingPoint> {
-        if self.offers_starts() { STARTING_POINTS.get(self.starts.selected) } else { self.started() }
+        if self.offers_starts() { STARTING_POINTS.get(self.starts.selected) } else { self.active_starting_point() }
     }
 
-    fn started(&self) -> Option<&'static StartingPoint> {
+    fn active_starting_point(&self) -> Option<&'static StartingPoint> {
         let started = if let Usage::Started(point) = self.starts.usage { Some(point) } else { None };
         self.starts.requested.or(started).filter(|_| self.is_own_sandbox())
     }
@@ -163,7 +163,7 @@ impl State {
     /// The started setup's own scene. The default scene returns once there is another topic to show.
     pub(super) fn start_scene(&self) -> Option<&'static Scene> {
         let has_one_topic = self.snapshot.topics.iter().filter(|topic| !topic.internal).count() == 1;
-        (self.started()?.id == REPLICATION && has_one_topic).then(|| &*REPLICAS)
+        (self.active_starting_point()?.id == REPLICATION && has_one_topic).then(|| &*REPLICAS)
     }
 
     pub(super) fn start_action(&mut self, action: StartAction) -> Vec<Effect> {
@@ -183,7 +183,7 @@ impl State {
 
     /// The request that resets the lab. A reset keeps the user's broker settings, but not those of a starting point.
     pub(super) fn reset_request(&mut self) -> SessionRequest {
-        let is_started = self.started().is_some();
+        let is_started = self.active_starting_point().is_some();
         self.starts.requested = None;
         if is_started { new_cluster(String::new()) } else { SessionRequest::Reset }
     }

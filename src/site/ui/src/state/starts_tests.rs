@@ -108,7 +108,7 @@ fn a_restored_sandbox_is_judged_by_its_first_input() {
         let input = line.filter(|_| !is_recovered).map(|line| LabInput::Type { terminal: 0, text: line.into() });
         let entry = input.map(|input| TimelineEntry { at_us: 1, what: TimelineEvent::Did { input, reads: false } });
         receive(&mut state, HistoryUpdate::Line { anew: true, moments: Vec::from_iter(entry) });
-        (state.offers_starts(), state.started())
+        (state.offers_starts(), state.active_starting_point())
     };
     for is_recovered in [false, true] {
         assert_eq!(restore(None, is_recovered), (true, None));

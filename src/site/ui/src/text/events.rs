@@ -37,7 +37,7 @@ pub fn describe_event(event: &EventLine, events: &[EventLine], internal: bool) -
         EventKind::TooFewInSync { topic, isr, needed, .. } if shown(topic) => {
             msg!(event_under_min_isr, topic, size = isr.len(), needed)
         }
-        EventKind::WriteRefused { topic, error, .. } if shown(topic) => rejected(topic, error),
+        EventKind::WriteRefused { topic, error, .. } if shown(topic) => describe_rejection(topic, error),
         EventKind::Truncated { topic, from, to, .. } if shown(topic) && from > to => {
             msg!(event_truncated, count = from - to, node, topic)
         }
@@ -184,7 +184,7 @@ fn without(ids: &[i32], others: &[i32]) -> Vec<i32> {
     ids.iter().filter(|id| !others.contains(id)).copied().collect()
 }
 
-fn rejected(topic: &str, error: &str) -> String {
+fn describe_rejection(topic: &str, error: &str) -> String {
     match error {
         "NOT_LEADER_OR_FOLLOWER" => msg!(event_stale_leader, topic, error),
         _ => msg!(event_write_rejected, topic, error = super::refusal::explain_error(error, None)),

@@ -69,7 +69,7 @@ fn is_informational(page_notice: &PageNotice) -> bool {
     )
 }
 
-fn recovered(reason: RecoveryReason) -> String {
+fn recovery_message(reason: RecoveryReason) -> String {
     match reason {
         RecoveryReason::TooSlow => msg!(resume_too_slow),
         RecoveryReason::EngineChanged => msg!(resume_engine_changed),
@@ -115,10 +115,10 @@ fn parts(page_notice: &PageNotice) -> (String, Option<NoticeButton>) {
         PageNotice::NotImported => (strings::NOT_IMPORTED.into(), None),
         PageNotice::Engine(Notice::Recovered { reason, can_restart_step }) => {
             let restart: NoticeButton = (msg!(resume_restart_step), || Action::RestartStep);
-            (recovered(*reason), can_restart_step.then_some(restart))
+            (recovery_message(*reason), can_restart_step.then_some(restart))
         }
         PageNotice::RecoveredLesson(reason) => {
-            (recovered(*reason), Some((msg!(resume_restart_lesson), || Action::ConfirmReset)))
+            (recovery_message(*reason), Some((msg!(resume_restart_lesson), || Action::ConfirmReset)))
         }
         PageNotice::StoppedPrograms(_) => {
             (msg!(resume_stopped).into(), Some((msg!(resume_restart_programs), || Action::RestartPrograms)))

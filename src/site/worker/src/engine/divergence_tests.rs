@@ -6,7 +6,7 @@ use ottla_view::messages::{ClockRequest, Notice, SessionUpdate, Update};
 use ottla_world::Time;
 
 /// A run that ends between two events of one instant.
-fn recorded() -> Lab {
+fn recorded_lab() -> Lab {
     let mut lab = Lab::new(LabConfig::default()).unwrap();
     lab.apply(&LabInput::OpenTerminal);
     lab.run_for_ms(500);
@@ -16,8 +16,8 @@ fn recorded() -> Lab {
 }
 
 /// Another seed stands in for an engine that behaves differently: the inputs are the same, and the events are not.
-fn diverging() -> LabJournal {
-    let mut journal = recorded().journal();
+fn diverging_journal() -> LabJournal {
+    let mut journal = recorded_lab().journal();
     journal.header.lab["config"]["seed"] = 987.into();
     journal
 }
@@ -38,8 +38,8 @@ fn link(journal: LabJournal) -> String {
 
 #[test]
 fn a_link_is_judged_by_its_hash_and_not_by_its_version() {
-    assert_eq!(link_notices(&link(diverging())), [Notice::Astray]);
-    let mut journal = recorded().journal();
+    assert_eq!(link_notices(&link(diverging_journal())), [Notice::Astray]);
+    let mut journal = recorded_lab().journal();
     journal.header.engine = "0.0.9".into();
     assert_eq!(link_notices(&link(journal.clone())), []);
     journal.entries.last_mut().unwrap().input = LabInput::Mark;
@@ -48,9 +48,9 @@ fn a_link_is_judged_by_its_hash_and_not_by_its_version() {
 
 #[test]
 fn the_compared_run_of_a_link_is_checked_too() {
-    let link = |compared| recorded().comparison_link(Some(&compared), Time::ZERO, None, "").unwrap();
-    assert_eq!(link_notices(&link(recorded().journal())), []);
-    assert_eq!(link_notices(&link(diverging())), [Notice::Astray]);
+    let link = |compared| recorded_lab().comparison_link(Some(&compared), Time::ZERO, None, "").unwrap();
+    assert_eq!(link_notices(&link(recorded_lab().journal())), []);
+    assert_eq!(link_notices(&link(diverging_journal())), [Notice::Astray]);
 }
 
 #[test]
@@ -61,13 +61,13 @@ fn a_journal_is_reported_once_when_its_playback_ends() {
         engine.handle_request(&ClockRequest::Play.into());
         notices((0..20).flat_map(|_| engine.advance(100_000)).collect())
     };
-    assert_eq!(played(recorded().journal()), []);
-    assert_eq!(played(diverging()), [Notice::Astray]);
+    assert_eq!(played(recorded_lab().journal()), []);
+    assert_eq!(played(diverging_journal()), [Notice::Astray]);
 }
 
 #[test]
 fn a_diverged_run_that_is_shared_again_replays_faithfully() {
-    let replay = Lab::replay(&diverging()).unwrap();
+    let replay = Lab::replay(&diverging_journal()).unwrap();
     assert!(replay.has_diverged());
     assert_eq!(link_notices(&link(replay.journal())), []);
 }

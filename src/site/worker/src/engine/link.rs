@@ -60,7 +60,7 @@ impl Engine {
             updates.push(SessionUpdate::Notice(Notice::Astray).into());
         }
         updates.extend(compared.map(|journal| self.compare_with(&journal)).unwrap_or_default());
-        updates.extend(self.visit(at_us));
+        updates.extend(self.seek_to(at_us));
         updates.extend(self.progress());
         updates
     }

@@ -30,7 +30,7 @@ impl Engine {
 
     /// Goes back to the start of `step`, or of the open step. What was done since stays available as another branch.
     pub(super) fn restart_step(&mut self, step: Option<u32>) -> Vec<WorkerUpdate> {
-        if self.rewind_to_step_start(step) { self.restarted() } else { Vec::new() }
+        if self.rewind_to_step_start(step) { self.restart_updates() } else { Vec::new() }
     }
 
     /// Goes back to the moment at which the open task opened. The earlier tasks of its step stay done.
@@ -45,7 +45,7 @@ impl Engine {
         if !is_undone {
             return vec![AttemptUpdate::AttemptsKept.into()];
         }
-        let mut updates = self.restarted();
+        let mut updates = self.restart_updates();
         updates.push(AttemptUpdate::AttemptsUndone.into());
         updates
     }
@@ -61,7 +61,7 @@ impl Engine {
     }
 
     /// The messages with which the page shows an earlier moment as the present.
-    fn restarted(&mut self) -> Vec<WorkerUpdate> {
+    fn restart_updates(&mut self) -> Vec<WorkerUpdate> {
         let mut updates = vec![LessonUpdate::Again { terminals: self.terminals }.into()];
         updates.extend(self.screen.messages());
         updates.push(self.journal_message().into());

@@ -50,18 +50,18 @@ fn records_survive_a_reload_of_the_page() {
     let now = leaders(&engine).concat();
     assert_eq!(now.iter().map(|row| row.leader).collect::<Vec<_>>(), leaders_before);
     let initial = engine.initial_updates();
-    let past = initial.iter().find_map(|m| {
+    let saved_screen = initial.iter().find_map(|m| {
         if let Update::Terminal(TerminalUpdate::Past { terminals, others }) = m {
             Some((terminals, others))
         } else {
             None
         }
     });
-    let (terminals, others) = past.unwrap();
+    let (terminals, others) = saved_screen.unwrap();
     assert!(terminals.iter().any(|chunk| chunk.text.contains("--create --topic t")) && others.is_empty(), "{others:?}");
-    let read =
+    let consume =
         "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic t --from-beginning --max-messages 3";
-    let text = run(&mut engine, read, 15_000);
+    let text = run(&mut engine, consume, 15_000);
     assert!(text.contains("1\n2\n3\n") && text.contains("Processed a total of 3 messages"), "{text}");
     store.apply_batch(engine.take_batch(3));
     assert_eq!(store.open("sandbox").unwrap().1.disks, engine.lab().disk_contents());
@@ -166,8 +166,8 @@ fn a_recorded_run_plays_until_the_users_first_input() {
     reopened.handle_request(&ClockRequest::Play.into());
     let until = engine.lab().now();
     while reopened.lab().now() < until {
-        let left = until.since(reopened.lab().now());
-        reopened.advance(left.min(100_000));
+        let remaining_us = until.since(reopened.lab().now());
+        reopened.advance(remaining_us.min(100_000));
     }
     assert_eq!(reopened.lab().state_hash(), engine.lab().state_hash());
     assert!(reopened.take_batch(0).is_none(), "a recorded run is not saved");

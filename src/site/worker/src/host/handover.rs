@@ -142,7 +142,7 @@ pub(super) fn request_finished() {
     edit(|record| record.current = None);
 }
 
-pub(super) fn called(call: Call) {
+pub(super) fn record_call(call: Call) {
     edit(|record| record.calls.push(call));
 }
 

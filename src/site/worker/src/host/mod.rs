@@ -186,7 +186,7 @@ fn dispatch(host: &Shared, message: WorkerRequest, is_announced: bool) {
 fn handle_session(host: &Shared, request: SessionRequest) {
     if matches!(request, SessionRequest::DownloadFile(_) | SessionRequest::Labs(_) | SessionRequest::Export) {
         host.borrow_mut().engine.iter_mut().for_each(Engine::write_drafts);
-        handover::called(Call::WriteDrafts);
+        handover::record_call(Call::WriteDrafts);
     }
     match request {
         SessionRequest::Panic => panic!("asked to"),
@@ -302,7 +302,7 @@ fn tick(shared: &Shared) {
     let Some(engine) = &mut host.engine else { return };
     let messages = advance(engine, elapsed_us);
     engine.report_memory(core::arch::wasm32::memory_size::<0>() * PAGE_BYTES);
-    handover::called(Call::Advance(elapsed_us));
+    handover::record_call(Call::Advance(elapsed_us));
     host.post_all(&messages);
     drop(host);
     saving::save_if_due(shared, now);

@@ -76,7 +76,7 @@ fn open_now(shared: &Shared, run: RecordedRun, lesson: Option<LessonDefinition>)
         _ if host.opening => {}
         Some(Ok((engine, updates))) => {
             host.post_all(&updates);
-            handover::called(Call::OpenRun(run));
+            handover::record_call(Call::OpenRun(run));
             host.engine = Some(engine);
             host.last_tick_ms = now_ms();
         }

@@ -138,7 +138,7 @@ pub(super) fn flush(shared: &Shared) {
         && engine.lab_writer().is_some()
     {
         engine.sync();
-        handover::called(Call::Sync);
+        handover::record_call(Call::Sync);
     }
     collect(&mut shared.borrow_mut());
     write(shared);

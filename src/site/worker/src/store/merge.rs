@@ -55,7 +55,7 @@ fn join(before: &mut DiskChange, next: &DiskChange) -> bool {
     let Some(retained) = next_start.checked_sub(tail_start) else { return false };
     let retained = tail.slice(..tail.len().min(retained as usize));
     if next_extents.is_empty() {
-        *tail = joined(&retained, next_tail);
+        *tail = concatenate(&retained, next_tail);
     } else if retained.is_empty() {
         extents.extend::<Vec<Extent>>(next_extents.clone());
         *tail = next_tail.clone();
@@ -65,7 +65,7 @@ fn join(before: &mut DiskChange, next: &DiskChange) -> bool {
     true
 }
 
-fn joined(one: &Bytes, other: &Bytes) -> Bytes {
+fn concatenate(one: &Bytes, other: &Bytes) -> Bytes {
     let mut both = BytesMut::with_capacity(one.len() + other.len());
     both.extend_from_slice(one);
     both.extend_from_slice(other);
@@ -77,7 +77,7 @@ mod tests {
     use super::*;
     use ottla_world::{Disk, Rng};
 
-    fn applied(changes: Vec<HostChange>) -> BTreeMap<Arc<str>, ottla_world::Content> {
+    fn files_after(changes: Vec<HostChange>) -> BTreeMap<Arc<str>, ottla_world::Content> {
         let mut files = BTreeMap::new();
         changes.into_iter().for_each(|(_, change)| change.apply(&mut files));
         files
@@ -104,7 +104,7 @@ mod tests {
             let changes: Vec<_> = disk.take_changes().into_iter().map(|change| ("h".to_owned(), change)).collect();
             let merged = merge(changes.clone());
             assert!(merged.len() < changes.len(), "seed {seed}");
-            assert_eq!(applied(merged), applied(changes), "seed {seed}");
+            assert_eq!(files_after(merged), files_after(changes), "seed {seed}");
         }
     }
 

@@ -9,7 +9,7 @@ use crate::{
 };
 
 /// The first lesson, at the step that starts with a prediction.
-fn predicting() -> State {
+fn state_at_prediction() -> State {
     let mut state = State::new(Some("first-records".into()), SavedState::default());
     let text = LessonInfo::by_id("first-records").map(LessonInfo::text);
     state.apply(Action::Host(WindowEvent::Text { lesson: "first-records".into(), text }));
@@ -25,7 +25,7 @@ fn answer(state: &State) -> Option<u32> {
 
 #[test]
 fn a_guess_can_be_changed_until_the_command_that_tests_it_runs() {
-    let mut state = predicting();
+    let mut state = state_at_prediction();
     assert!(matches!(state.step_phase(), Some(StepPhase::Question(_))));
     state.apply(Action::InStep(StepAction::SelectAnswer(0, 0)));
     state.apply(Action::InStep(StepAction::SelectAnswer(0, 2)));
@@ -37,7 +37,7 @@ fn a_guess_can_be_changed_until_the_command_that_tests_it_runs() {
 
 #[test]
 fn a_typed_command_also_records_the_guess_first() {
-    let mut state = predicting();
+    let mut state = state_at_prediction();
     state.apply(Action::InStep(StepAction::SelectAnswer(0, 1)));
     let effects = state.apply(Action::Line { terminal: 1, text: "ls".into() });
     let position = |test: fn(&WorkerRequest) -> bool| {
@@ -50,7 +50,7 @@ fn a_typed_command_also_records_the_guess_first() {
 
 #[test]
 fn a_guess_outlasts_the_opening_of_its_lab_but_not_a_restart() {
-    let mut state = predicting();
+    let mut state = state_at_prediction();
     state.apply(Action::InStep(StepAction::SelectAnswer(0, 0)));
     state.apply(Action::Reset);
     assert_eq!(state.step_state.selected_answer, None);
@@ -62,7 +62,7 @@ fn a_guess_outlasts_the_opening_of_its_lab_but_not_a_restart() {
 
 #[test]
 fn a_shown_solution_outlasts_the_opening_of_its_lab_but_not_a_restart() {
-    let mut state = predicting();
+    let mut state = state_at_prediction();
     state.apply(Action::InStep(StepAction::ShowSolution(5)));
     state.apply(Action::Reset);
     assert_eq!(state.step_state.solution, None);
@@ -74,7 +74,7 @@ fn a_shown_solution_outlasts_the_opening_of_its_lab_but_not_a_restart() {
 
 #[test]
 fn a_solution_is_shown_only_in_its_own_step() {
-    let mut state = predicting();
+    let mut state = state_at_prediction();
     state.apply(Action::InStep(StepAction::ShowSolution(5)));
     assert_eq!(state.step_state.solution, Some(5));
     state.apply(Action::Step(3));
@@ -109,7 +109,7 @@ fn an_experiment_follows_the_last_step_until_it_is_finished() {
 #[test]
 fn a_new_step_selects_its_tasks_terminal_if_the_current_one_is_busy() {
     for (is_busy, expected) in [(true, 1), (false, 0)] {
-        let mut state = predicting();
+        let mut state = state_at_prediction();
         state.apply(Action::Step(1));
         let busy = ottla_view::Running { command: "cat".into(), reads: true };
         let running = crate::protocol::TerminalUpdate::Running(vec![is_busy.then_some(busy), None]);
@@ -122,7 +122,7 @@ fn a_new_step_selects_its_tasks_terminal_if_the_current_one_is_busy() {
 #[test]
 fn a_corrected_command_replaces_the_one_that_waits_for_a_program() {
     use crate::state::terminal::QueueHead::Blocked;
-    let mut state = predicting();
+    let mut state = state_at_prediction();
     state.terminals.set_running(vec![None, Some(ottla_view::Running { command: "cat".into(), reads: true })]);
     for command in ["ls old", "ls new"] {
         state.apply(Action::Run { terminal: 1, command: command.into() });

@@ -109,7 +109,7 @@ fn details(state: &State, brief: &ChallengeBrief, variant: &ChallengeVariant) ->
     // The key changes when the challenge is solved, which recreates the element and so scrolls it to the top.
     html! {
         <section key={u32::from(variant.is_solved)} class="brief-details lesson" tabindex="0" aria-label={msg!(challenge_details)}>
-            if variant.is_solved { { solved(state, brief, variant) } }
+            if variant.is_solved { { solved_summary(state, brief, variant) } }
             if !state.requires_cause() || variant.is_solved { <h3>{ msg!(challenge_details) }</h3> }
             <div class="prose">
                 { for sections(&text).into_iter().map(section) }
@@ -121,7 +121,7 @@ fn details(state: &State, brief: &ChallengeBrief, variant: &ChallengeVariant) ->
     }
 }
 
-fn solved(state: &State, brief: &ChallengeBrief, variant: &ChallengeVariant) -> Html {
+fn solved_summary(state: &State, brief: &ChallengeBrief, variant: &ChallengeVariant) -> Html {
     let result = state.help().result();
     let explanation = match result {
         _ if state.is_shared_run() => msg!(challenge_verdict_shared),

@@ -190,13 +190,13 @@ pub fn card(cx: &SceneContext<'_>, actor_view: ActorView<'_>, topic: &str, cards
             if !uses_topic {
                 <span class="actor-line">{ inactive_label(actor_view, has_run) }</span>
             } else if is_producer {
-                { sent(cx, actor_view, is_waiting) }{ for client.map(|client| rejection(cx, client)) }
+                { sent_summary(cx, actor_view, is_waiting) }{ for client.map(|client| rejection(cx, client)) }
                 { for cx.rejected_producers(topic).filter(|ended| Some(ended.pid) == pid).map(|ended| last_rejection(cx, ended)) }
             } else if let Some(to) = output_topic(cx, topic) {
                 <span class="actor-line">{ crate::text::units::capitalized(&msg!(diagram_processor, from = topic, to)) }</span>
                 if lacks_commit(cx, actor_view) { <b class="actor-line">{ msg!(actor_no_commit) }</b> }
             } else {
-                { received(cx, actor_view, client.map(|client| (client, topic)), area) }
+                { received_summary(cx, actor_view, client.map(|client| (client, topic)), area) }
                 { for client.map(|client| fetch_sources(cx, client, Some(topic))) }
                 if lacks_commit(cx, actor_view) { <b class="actor-line">{ msg!(actor_no_commit) }</b> }
             }
@@ -228,7 +228,7 @@ fn inactive_label(actor_view: ActorView<'_>, has_run: bool) -> String {
 }
 
 /// The number of records that a producer has sent, or the state of its last record if the step is about acknowledgements.
-fn sent(cx: &SceneContext<'_>, actor_view: ActorView<'_>, is_waiting: bool) -> Html {
+fn sent_summary(cx: &SceneContext<'_>, actor_view: ActorView<'_>, is_waiting: bool) -> Html {
     let card = actor_view.card;
     let Some((value, is_acknowledged)) = card.last_sent.as_ref().filter(|_| cx.shows_term(Term::Acks)) else {
         return html! { <span class="actor-line">{ msg!(actor_sent, count = card.records, shown = abbreviate(card.records)) }</span> };
@@ -243,7 +243,7 @@ fn sent(cx: &SceneContext<'_>, actor_view: ActorView<'_>, is_waiting: bool) -> H
 }
 
 /// A group member's assignment, and the newest records that it received from those partitions.
-fn assigned(cx: &SceneContext<'_>, actor_view: ActorView<'_>, client: &ClientCard, topic: &str) -> Html {
+fn assignment_summary(cx: &SceneContext<'_>, actor_view: ActorView<'_>, client: &ClientCard, topic: &str) -> Html {
     let is_assigned = |record: &&RecordCell| {
         let logs = cx.snapshot.brokers.iter().flat_map(|broker| &broker.replicas).filter(|log| log.topic == topic);
         logs.filter(|log| client.positions.iter().any(|row| row.topic == topic && row.partition == log.partition))
@@ -260,7 +260,7 @@ fn assigned(cx: &SceneContext<'_>, actor_view: ActorView<'_>, client: &ClientCar
 }
 
 /// A consumer's assignment, or where it started and the records that it received.
-fn received(
+fn received_summary(
     cx: &SceneContext<'_>,
     actor_view: ActorView<'_>,
     client: Option<(&ClientCard, &str)>,
@@ -270,7 +270,7 @@ fn received(
     if let Some((client, topic)) = client
         .filter(|_| cx.shows_term(Term::Groups) && !cx.shows_term(Term::Positions) && actor_view.group().is_some())
     {
-        return assigned(cx, actor_view, client, topic);
+        return assignment_summary(cx, actor_view, client, topic);
     }
     let count = msg!(actor_received, count = card.records, shown = abbreviate(card.records));
     let line = match card.start.filter(|_| cx.shows_term(Term::Offsets)) {

@@ -27,7 +27,7 @@ type Entry<'a> = (i32, &'a RecordCell);
 
 /// The records in the order of their timestamps. The snapshot has only each partition's latest records, so the list
 /// starts at the time from which none is missing.
-fn merged<'a>(cx: &SceneContext<'a>, topic: &TopicRow) -> Vec<Entry<'a>> {
+fn records_by_timestamp<'a>(cx: &SceneContext<'a>, topic: &TopicRow) -> Vec<Entry<'a>> {
     let logs = || topic.partitions.iter().filter_map(|row| cx.leader(&topic.name, row));
     let entries = logs().flat_map(|log| log.cells.iter().map(move |record| (log.partition, record)));
     let mut entries = sorted_by(entries, |a, b| a.1.timestamp_ms > b.1.timestamp_ms);
@@ -75,7 +75,7 @@ pub fn draw(cx: &SceneContext<'_>, topic: &TopicRow) -> Option<Html> {
     if !cx.is_staged() || !cx.shows_mark(Mark::Times) || topic.partitions.len() < 2 {
         return None;
     }
-    let entries = merged(cx, topic);
+    let entries = records_by_timestamp(cx, topic);
     let column_width = (cx.width - RESERVED_WIDTH[usize::from(cx.is_narrow)]) / entries.len().max(1) as f64;
     let is_dense =
         entries.iter().any(|(_, record)| record_width(cx, record, "", CHAR_WIDTH, true) + GAP > column_width);

@@ -87,7 +87,7 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
     use_prompt_after_quote(&tail, props.quote.is_some());
     let onscroll = {
         let tail = tail.clone();
-        Callback::from(move |_: Event| tail.scrolled())
+        Callback::from(move |_: Event| tail.handle_scroll())
     };
     let onclick = Callback::from(move |_: MouseEvent| {
         if !dom::has_selection() {
@@ -169,7 +169,7 @@ fn use_quote_in_view(
             let above = frame.top() + 4.0 - row.get_bounding_client_rect().top();
             screen.set_scroll_top(screen.scroll_top() - above.max(0.0) as i32);
             // Stop following the output now. A resize before the scroll event arrives would otherwise scroll back to the end.
-            tail.scrolled();
+            tail.handle_scroll();
         }
     });
 }

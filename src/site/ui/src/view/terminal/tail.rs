@@ -5,7 +5,7 @@ use web_sys::Element;
 use yew::NodeRef;
 
 /// A screen counts as scrolled to its end within this distance, in CSS pixels.
-const SLACK: i32 = 24;
+const BOTTOM_TOLERANCE_PX: i32 = 24;
 
 /// The scroll state of a terminal's screen.
 pub struct Tail {
@@ -38,10 +38,10 @@ impl Tail {
     }
 
     /// Handles a scroll event. The event for our own scrolling can arrive after more output, so only moving up stops following.
-    pub fn scrolled(&self) {
+    pub fn handle_scroll(&self) {
         let Some(screen) = self.screen.cast::<Element>() else { return };
         let top = screen.scroll_top();
-        if screen.scroll_height() - top - screen.client_height() < SLACK {
+        if screen.scroll_height() - top - screen.client_height() < BOTTOM_TOLERANCE_PX {
             self.top.set(Some(top));
         } else if self.top.get().is_some_and(|last| top < last) {
             self.top.set(None);

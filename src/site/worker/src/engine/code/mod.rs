@@ -127,7 +127,7 @@ impl Engine {
     pub(super) fn sync_workspace(&mut self) {
         let names = self.lesson_files();
         let lab = self.history.newest().map_or(&self.lab, |newest| &newest.lab);
-        self.code.workspace.follow(lab, &names);
+        self.code.workspace.sync_with_disk(lab, &names);
     }
 
     /// Tells the workspace that another run is open.

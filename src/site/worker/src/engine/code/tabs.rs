@@ -61,7 +61,7 @@ impl Tabs {
     }
 
     /// Forgets the drafts that have reached the disk. Returns whether there were any.
-    pub(super) fn follow(&mut self, lab: &Lab) -> bool {
+    pub(super) fn sync_with_disk(&mut self, lab: &Lab) -> bool {
         let mut is_changed = false;
         for Tab { path, draft } in &mut self.open {
             is_changed |= draft.take_if(|draft| text_file::read(lab, path).as_ref() == Ok(draft)).is_some();

@@ -27,7 +27,7 @@ pub(super) fn open(own: &mut Engine) -> Option<Vec<WorkerUpdate>> {
     // The page saves a verdict only if it arrives before the rewind.
     own.last_status = None;
     updates.extend(own.code_verdict());
-    updates.extend(own.test_engine()?.visit(failure.at_us));
+    updates.extend(own.test_engine()?.seek_to(failure.at_us));
     Some(updates)
 }
 

@@ -90,8 +90,8 @@ impl Workspace {
     }
 
     /// Adopts what has changed on the disk since the last call.
-    pub(super) fn follow(&mut self, lab: &Lab, lesson_files: &[String]) {
-        self.is_changed |= self.tabs.follow(lab);
+    pub(super) fn sync_with_disk(&mut self, lab: &Lab, lesson_files: &[String]) {
+        self.is_changed |= self.tabs.sync_with_disk(lab);
         let before = self.read_disk(lab, lesson_files);
         if before == self.on_disk {
             return;

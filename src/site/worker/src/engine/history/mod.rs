@@ -118,8 +118,8 @@ impl Engine {
     /// Handles the page's messages about history, branches, predictions and sharing.
     pub(super) fn handle_history(&mut self, message: &HistoryRequest) -> Vec<WorkerUpdate> {
         match message {
-            HistoryRequest::Visit { at_us } => self.visit(*at_us),
-            HistoryRequest::Now if self.history.is_compared() => self.visit(u64::MAX),
+            HistoryRequest::Visit { at_us } => self.seek_to(*at_us),
+            HistoryRequest::Now if self.history.is_compared() => self.seek_to(u64::MAX),
             HistoryRequest::Now => self.return_to_present(),
             HistoryRequest::Undo => self.undo(),
             HistoryRequest::Part => self.fork(),
@@ -192,7 +192,7 @@ impl Engine {
     }
 
     /// Shows the lab as it was at `at_us`.
-    pub(super) fn visit(&mut self, at_us: u64) -> Vec<WorkerUpdate> {
+    pub(super) fn seek_to(&mut self, at_us: u64) -> Vec<WorkerUpdate> {
         let Some(begin) = self.history.checkpoints.start_time() else { return Vec::new() };
         let at = Time::from_micros(at_us).max(begin);
         let newest = self.newest();

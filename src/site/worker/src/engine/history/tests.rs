@@ -86,30 +86,30 @@ fn an_input_after_a_rewind_starts_a_branch_and_preserves_the_original_run() {
     store.apply_batch(engine.take_batch(2));
     let stored = store.open("sandbox").unwrap().1;
     assert_eq!(stored.meta.now_us, samples.last().unwrap().0, "the newest state is saved, not the rewound one");
-    let begun = engine.handle_request(&type_request(0, "echo otherwise"));
-    assert_eq!(begun[0], HistoryUpdate::Begun.into());
+    let branch_updates = engine.handle_request(&type_request(0, "echo otherwise"));
+    assert_eq!(branch_updates[0], HistoryUpdate::Begun.into());
     run_for_ms(&mut engine, 2_000);
-    let others = |messages: &[Update]| {
+    let other_branches = |messages: &[Update]| {
         let rows = messages.iter().rev().find_map(|m| {
             if let Update::History(HistoryUpdate::OtherRuns(rows)) = m { Some(rows.clone()) } else { None }
         });
         rows.unwrap()
     };
-    let [other] = others(&begun).try_into().unwrap();
+    let [other] = other_branches(&branch_updates).try_into().unwrap();
     assert_eq!(other.did, Some(LabInput::Type { terminal: 0, text: "fault kill 2".into() }));
     assert!(other.from_us >= samples[6].0 && other.to_us == samples.last().unwrap().0 && !other.moments.is_empty());
     engine.sync();
     store.apply_batch(engine.take_batch(3_000));
     assert_eq!(store.open("sandbox").unwrap().1.disks, engine.lab().disk_contents(), "the new branch is saved");
-    let begun_hash = engine.lab().state_hash();
-    let back = engine.handle_request(&HistoryRequest::GoOnWith { run: other.id }.into());
-    assert!(matches!(back[0], Update::History(HistoryUpdate::GoesOnWith { terminals: 2 })));
+    let branch_hash = engine.lab().state_hash();
+    let return_updates = engine.handle_request(&HistoryRequest::GoOnWith { run: other.id }.into());
+    assert!(matches!(return_updates[0], Update::History(HistoryUpdate::GoesOnWith { terminals: 2 })));
     assert_eq!(engine.lab().state_hash(), samples.last().unwrap().1);
-    let [left] = others(&back).try_into().unwrap();
-    assert_eq!(left.did, Some(LabInput::Type { terminal: 0, text: "echo otherwise".into() }));
-    engine.handle_request(&HistoryRequest::GoOnWith { run: left.id }.into());
-    assert_eq!(engine.lab().state_hash(), begun_hash);
-    let run = others(&crate::engine::released::updates(engine.run_updates()))[0].id;
+    let [inactive_branch] = other_branches(&return_updates).try_into().unwrap();
+    assert_eq!(inactive_branch.did, Some(LabInput::Type { terminal: 0, text: "echo otherwise".into() }));
+    engine.handle_request(&HistoryRequest::GoOnWith { run: inactive_branch.id }.into());
+    assert_eq!(engine.lab().state_hash(), branch_hash);
+    let run = other_branches(&crate::engine::released::updates(engine.run_updates()))[0].id;
     assert_eq!(
         engine.handle_request(&HistoryRequest::Drop { run }.into()),
         [Update::History(HistoryUpdate::OtherRuns(Vec::new()))]
@@ -123,11 +123,11 @@ fn forking_at_the_present_preserves_the_original_run() {
     engine.handle_request(&type_request(0, "touch mine"));
     run_for_ms(&mut engine, 500);
     let (now, hash) = (engine.lab().now(), engine.lab().state_hash());
-    let parts = engine.handle_request(&HistoryRequest::Part.into());
+    let fork_updates = engine.handle_request(&HistoryRequest::Part.into());
     let Some(Update::History(HistoryUpdate::OtherRuns(runs))) =
-        parts.iter().find(|message| matches!(message, Update::History(HistoryUpdate::OtherRuns(_))))
+        fork_updates.iter().find(|message| matches!(message, Update::History(HistoryUpdate::OtherRuns(_))))
     else {
-        panic!("{parts:?}")
+        panic!("{fork_updates:?}")
     };
     assert_eq!((engine.lab().now(), engine.lab().state_hash()), (now, hash), "the fork has the same state");
     engine.handle_request(&type_request(0, "touch theirs"));
@@ -210,9 +210,9 @@ fn undo_removes_all_lines_of_a_command_but_one_line_of_a_programs_input() {
         engine.handle_request(&if line == "^C" { interrupt.into() } else { type_request(0, line) });
     }
     run_for_ms(&mut engine, 200);
-    for left in [7, 6, 5, 3, 0] {
+    for remaining in [7, 6, 5, 3, 0] {
         engine.handle_request(&HistoryRequest::Undo.into());
-        assert_eq!(engine.lab().entries().iter().filter(|entry| is_user_input(&entry.input)).count(), left);
+        assert_eq!(engine.lab().entries().iter().filter(|entry| is_user_input(&entry.input)).count(), remaining);
         assert_eq!(engine.lab().unfinished_command(0), None);
     }
 }
@@ -251,18 +251,19 @@ fn the_timeline_lists_inputs_and_events_and_rewinding_adds_none() {
         panic!("{all:?}")
     };
     assert!(entries.is_sorted_by_key(|entry| entry.at_us));
-    let did = entries.iter().filter(|entry| matches!(entry.what, TimelineEvent::Did { reads: false, .. })).count();
-    assert_eq!(did, 5);
-    let down = |entry: &ottla_view::TimelineEntry| matches!(&entry.what, TimelineEvent::Happened(event) if event.node == Some(2));
-    assert!(entries.iter().any(down), "broker 2 died");
+    let change_count =
+        entries.iter().filter(|entry| matches!(entry.what, TimelineEvent::Did { reads: false, .. })).count();
+    assert_eq!(change_count, 5);
+    let is_broker_2 = |entry: &ottla_view::TimelineEntry| matches!(&entry.what, TimelineEvent::Happened(event) if event.node == Some(2));
+    assert!(entries.iter().any(is_broker_2), "broker 2 died");
     engine.handle_request(&HistoryRequest::Visit { at_us: samples[3].0 }.into());
-    let quiet = run_for_ms(&mut engine, 500);
+    let rewound_updates = run_for_ms(&mut engine, 500);
     assert!(
-        !quiet.iter().any(|m| matches!(
+        !rewound_updates.iter().any(|m| matches!(
             m,
             Update::History(HistoryUpdate::Line { .. }) | Update::Cluster(ClusterUpdate::Events(_))
         )),
-        "{quiet:?}"
+        "{rewound_updates:?}"
     );
 }
 
@@ -287,9 +288,9 @@ fn a_link_opens_at_its_moment_with_the_whole_run() {
 fn a_what_if_run_is_compared_side_by_side_with_the_original() {
     let mut engine = Engine::open(Some("acks"), None).unwrap();
     engine.initial_updates();
-    let write = format!("kafka-console-producer.sh {SERVER},localhost:9093 --topic tips --request-required-acks 1");
+    let produce = format!("kafka-console-producer.sh {SERVER},localhost:9093 --topic tips --request-required-acks 1");
     for (line, ms) in [
-        (write.as_str(), 1_500),
+        (produce.as_str(), 1_500),
         ("one euro", 1_500),
         ("fault link 1 2 cut; fault link 1 3 cut", 300),
         ("two euros", 600),
@@ -305,13 +306,10 @@ fn a_what_if_run_is_compared_side_by_side_with_the_original() {
         other => panic!("{other:?}"),
     };
     let first_input = engine.lab().entries().iter().find(|entry| is_user_input(&entry.input)).unwrap().clone();
-    let instead = LabInput::Type { terminal: 0, text: write.replace("acks 1", "acks all") };
-    let (at_us, did) = (first_input.at.as_micros(), first_input.input);
-    let [other] = runs(engine.handle_request(
-        &HistoryRequest::Differently(Box::new(Variation::Deed { at_us, did, instead: Some(instead) })).into(),
-    ))
-    .try_into()
-    .unwrap();
+    let replacement = LabInput::Type { terminal: 0, text: produce.replace("acks 1", "acks all") };
+    let (at_us, original) = (first_input.at.as_micros(), first_input.input);
+    let variation = Box::new(Variation::Deed { at_us, did: original, instead: Some(replacement) });
+    let [other] = runs(engine.handle_request(&HistoryRequest::Differently(variation).into())).try_into().unwrap();
     assert_eq!((other.from_us, other.lost), (at_us, 0));
     let updates = engine.handle_request(&HistoryRequest::Compare { run: Some(other.id) }.into());
     let Update::History(HistoryUpdate::Compared(Some(comparison))) = &updates[0] else { panic!("{updates:?}") };
@@ -326,13 +324,16 @@ fn a_what_if_run_is_compared_side_by_side_with_the_original() {
     // Both runs play in lockstep from the visited time and pause at the end.
     engine.handle_request(&HistoryRequest::Visit { at_us: differs_us }.into());
     engine.handle_request(&ClockRequest::Play.into());
-    let seen = run_for_ms(&mut engine, 60_000);
+    let playback_updates = run_for_ms(&mut engine, 60_000);
     assert!(
-        seen.iter().any(|message| matches!(message, Update::History(HistoryUpdate::Beside(_))))
-            && !seen.contains(&Update::History(HistoryUpdate::BackNow))
+        playback_updates.iter().any(|message| matches!(message, Update::History(HistoryUpdate::Beside(_))))
+            && !playback_updates.contains(&Update::History(HistoryUpdate::BackNow))
     );
-    let back = engine.handle_request(&HistoryRequest::Compare { run: None }.into());
-    assert_eq!(back[..2], [Update::History(HistoryUpdate::Compared(None)), Update::History(HistoryUpdate::BackNow)]);
+    let return_updates = engine.handle_request(&HistoryRequest::Compare { run: None }.into());
+    assert_eq!(
+        return_updates[..2],
+        [Update::History(HistoryUpdate::Compared(None)), Update::History(HistoryUpdate::BackNow)]
+    );
     assert_eq!(engine.lab().state_hash(), hash, "comparing does not change the run");
     // Switching branches, or asking for a deleted one, ends the comparison.
     engine.handle_request(&HistoryRequest::Compare { run: Some(other.id) }.into());
@@ -394,8 +395,8 @@ fn checked_prediction(typed_lines: &[(u32, &str, u64)]) -> Question {
         }
         // The first fetch offset of the newest consumer, taken from its own frames.
         PredictionKind::Again => {
-            let mut began = engine.lab().activity().record_history().start_offsets().iter();
-            began.rfind(|((_, topic, _), _)| *topic == question.topic).map(|(_, offset)| *offset)
+            let mut start_offsets = engine.lab().activity().record_history().start_offsets().iter();
+            start_offsets.rfind(|((_, topic, _), _)| *topic == question.topic).map(|(_, offset)| *offset)
         }
     };
     assert_eq!(actual, question.answers[question.right as usize], "{question:?}");
@@ -407,8 +408,8 @@ fn predictions_cover_the_next_leader_and_the_high_watermark() {
     let question = checked_prediction(&[(0, "fault kill 1", 500)]);
     assert!(question.asks == PredictionKind::Leader && question.old == Some(1), "{question:?}");
     assert!(question.answers.len() >= 3 && question.answers.last() == Some(&None), "{question:?}");
-    let write = format!("echo rent | kafka-console-producer.sh {SERVER} --topic payments");
-    let question = checked_prediction(&[(1, "fault pause 3", 200), (0, &write, 1_500)]);
+    let produce = format!("echo rent | kafka-console-producer.sh {SERVER} --topic payments");
+    let question = checked_prediction(&[(1, "fault pause 3", 200), (0, &produce, 1_500)]);
     assert!(question.asks == PredictionKind::Readable && question.answers.len() == 2, "{question:?}");
 }
 
@@ -423,28 +424,32 @@ fn a_prediction_asks_for_the_next_active_controller() {
 
 #[test]
 fn a_prediction_asks_where_a_group_resumes_after_a_consumer_crash() {
-    let read = |auto: &str| {
+    let consume = |auto_commit: &str| {
         format!(
             "kafka-console-consumer.sh {SERVER} --topic payments --group g --from-beginning \
-             --command-property session.timeout.ms=6000 --command-property enable.auto.commit={auto} \
+             --command-property session.timeout.ms=6000 --command-property enable.auto.commit={auto_commit} \
              --command-property auto.commit.interval.ms=10000 &"
         )
     };
-    let write = |records: u32| format!("seq {records} | kafka-console-producer.sh {SERVER} --topic payments");
-    for (auto, committed, answers) in
+    let produce = |records: u32| format!("seq {records} | kafka-console-producer.sh {SERVER} --topic payments");
+    for (auto_commit, committed, answers) in
         [("true", Some(3), vec![Some(0), Some(3), Some(5)]), ("false", None, vec![Some(0), Some(5)])]
     {
         let lines = [
-            (0, read(auto), 4_000),
-            (1, write(3), 7_000),
-            (1, write(2), 1_300),
+            (0, consume(auto_commit), 4_000),
+            (1, produce(3), 7_000),
+            (1, produce(2), 1_300),
             (0, "kill -9 %1".to_owned(), 200),
-            (0, read(auto), 1_500),
+            (0, consume(auto_commit), 1_500),
         ];
         let question =
             checked_prediction(&lines.each_ref().map(|(terminal, line, ms)| (*terminal, line.as_str(), *ms)));
-        let reader = question.reader.as_ref().unwrap();
-        assert_eq!((reader.group.as_str(), reader.read_to, reader.committed), ("g", 5, committed), "{question:?}");
+        let consumer = question.reader.as_ref().unwrap();
+        assert_eq!(
+            (consumer.group.as_str(), consumer.read_to, consumer.committed),
+            ("g", 5, committed),
+            "{question:?}"
+        );
         assert_eq!((question.asks, &question.answers), (PredictionKind::Again, &answers), "{question:?}");
         assert_eq!(question.answers[question.right as usize], Some(committed.unwrap_or(0)));
     }
@@ -459,19 +464,19 @@ fn a_long_rewind_adds_checkpoints_near_its_target() {
         engine.advance(100_000);
     }
     // Find the time that is furthest from a checkpoint.
-    let nearest = |engine: &Engine, at: Time| {
+    let checkpoint_gap_ms = |engine: &Engine, at: Time| {
         at.millis_since(engine.history.checkpoints.before(at, usize::MAX).unwrap().lab.now())
     };
     let times = (1..60).map(|half| Time::from_millis(half * 30_000));
-    let far = times.max_by_key(|at| nearest(&engine, *at)).unwrap();
-    assert!(nearest(&engine, far) > 60_000, "{} ms", nearest(&engine, far));
-    engine.handle_request(&HistoryRequest::Visit { at_us: far.as_micros() }.into());
+    let furthest = times.max_by_key(|at| checkpoint_gap_ms(&engine, *at)).unwrap();
+    assert!(checkpoint_gap_ms(&engine, furthest) > 60_000, "{} ms", checkpoint_gap_ms(&engine, furthest));
+    engine.handle_request(&HistoryRequest::Visit { at_us: furthest.as_micros() }.into());
     let hash = engine.lab().state_hash();
     for before_ms in [0, 1_000, 20_000] {
-        let there = Time::from_millis(far.as_millis() - before_ms);
-        assert!(nearest(&engine, there) <= 60_000, "{before_ms} ms before");
-        engine.handle_request(&HistoryRequest::Visit { at_us: there.as_micros() }.into());
+        let earlier = Time::from_millis(furthest.as_millis() - before_ms);
+        assert!(checkpoint_gap_ms(&engine, earlier) <= 60_000, "{before_ms} ms before");
+        engine.handle_request(&HistoryRequest::Visit { at_us: earlier.as_micros() }.into());
     }
-    engine.handle_request(&HistoryRequest::Visit { at_us: far.as_micros() }.into());
+    engine.handle_request(&HistoryRequest::Visit { at_us: furthest.as_micros() }.into());
     assert_eq!(engine.lab().state_hash(), hash);
 }

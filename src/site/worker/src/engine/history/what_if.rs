@@ -123,7 +123,7 @@ impl Engine {
         };
         self.history.what_if = Some(what_if);
         let mut all = vec![HistoryUpdate::Compared(Some(comparison)).into()];
-        all.extend(self.visit(end.as_micros()));
+        all.extend(self.seek_to(end.as_micros()));
         all.extend(notice);
         all
     }

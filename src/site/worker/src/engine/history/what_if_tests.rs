@@ -68,9 +68,10 @@ fn a_record_that_succeeds_on_a_retry_does_not_count_as_rejected() {
     let retrying = format!("{} --message-send-max-retries 1000", PRODUCE.1);
     let lines = [(0, retrying.as_str(), 2_000), STOP_FOLLOWERS, (0, "coffee", 3_000), (1, "fault start 2", 10_000)];
     let mut engine = play(Some("min-isr"), &lines);
-    let (at_us, did) = lines_with(&engine, "fault start").remove(0);
-    let (run, comparison) = compare_variation(&mut engine, Variation::Deed { at_us, did: did.clone(), instead: None });
-    assert_eq!((run.did, run.unlike), (Some(did), BranchDifference::Without));
+    let (at_us, original) = lines_with(&engine, "fault start").remove(0);
+    let (run, comparison) =
+        compare_variation(&mut engine, Variation::Deed { at_us, did: original.clone(), instead: None });
+    assert_eq!((run.did, run.unlike), (Some(original), BranchDifference::Without));
     assert_eq!(
         [comparison.this, comparison.other].map(|outcome| (outcome.acknowledged, outcome.refused)),
         [(1, 0), (0, 1)]
@@ -83,11 +84,11 @@ const CONSUME: &str = "kafka-console-consumer.sh SERVER --topic t --group g --fr
 #[test]
 fn a_cooperative_assignor_revokes_fewer_partitions() {
     let mut engine = play(None, &[CREATE_TOPIC, (0, CONSUME, 6_000), (1, CONSUME, 12_000)]);
-    let cooperative = |(at_us, did): (u64, LabInput)| {
-        let LabInput::Type { terminal, text } = did.clone() else { panic!("{did:?}") };
+    let cooperative = |(at_us, original): (u64, LabInput)| {
+        let LabInput::Type { terminal, text } = original.clone() else { panic!("{original:?}") };
         let class = "org.apache.kafka.clients.consumer.CooperativeStickyAssignor";
         let text = format!("{text} --command-property partition.assignment.strategy={class}");
-        (at_us, did, LabInput::Type { terminal, text })
+        (at_us, original, LabInput::Type { terminal, text })
     };
     let change = Variation::Deeds(lines_with(&engine, "--group").into_iter().map(cooperative).collect());
     let (_, comparison) = compare_variation(&mut engine, change);
@@ -101,8 +102,9 @@ fn killing_a_consumer_after_its_commit_causes_no_redelivery() {
     let produce = (1, "seq 3 | kafka-console-producer.sh SERVER --topic t", 1_500);
     let lines = [CREATE_TOPIC, (0, &consume, 6_000), produce, (0, "kill -9 %1", 6_000), (1, CONSUME, 15_000)];
     let mut engine = play(None, &lines);
-    let (at_us, did) = lines_with(&engine, "kill").remove(0);
-    let (run, comparison) = compare_variation(&mut engine, Variation::Moved { at_us, did: did.clone(), by_ms: 5_000 });
-    assert_eq!((run.did, run.unlike), (Some(did), BranchDifference::Moved(5_000)));
+    let (at_us, original) = lines_with(&engine, "kill").remove(0);
+    let (run, comparison) =
+        compare_variation(&mut engine, Variation::Moved { at_us, did: original.clone(), by_ms: 5_000 });
+    assert_eq!((run.did, run.unlike), (Some(original), BranchDifference::Moved(5_000)));
     assert_eq!((comparison.this.fetched_again, comparison.other.fetched_again), (3, 0));
 }

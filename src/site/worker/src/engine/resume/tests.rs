@@ -95,7 +95,7 @@ impl Tab {
     }
 }
 
-fn recovered(initial: &[Update]) -> Option<(RecoveryReason, bool)> {
+fn recovery_notice(initial: &[Update]) -> Option<(RecoveryReason, bool)> {
     initial.iter().find_map(|message| match message {
         Update::Session(SessionUpdate::Notice(Notice::Recovered { reason, can_restart_step })) => {
             Some((*reason, *can_restart_step))
@@ -147,7 +147,7 @@ fn programs_faults_counts_and_progress_survive_a_reload() {
     assert!(tab.goals() > 0);
     for _ in 0..2 {
         let initial = tab.reload();
-        assert_eq!(recovered(&initial), None);
+        assert_eq!(recovery_notice(&initial), None);
         assert_eq!((tab.hash(), tab.engine.newest_progress(), tab.engine.lab().view()), before);
         assert!(matches!(initial[0], Update::Session(SessionUpdate::Opened { restored: true, terminals: 3, .. })));
         let has = |wanted: &dyn Fn(&Update) -> bool| initial.iter().any(wanted);
@@ -167,7 +167,7 @@ fn a_paused_run_resumes_paused_even_between_two_events_of_one_instant() {
     tab.type_line(1, "echo later", 0);
     let now = tab.engine.lab().now();
     assert_eq!(tab.engine.lab().next_event_at(), Some(now));
-    assert_eq!(recovered(&tab.reload()), None);
+    assert_eq!(recovery_notice(&tab.reload()), None);
     assert_eq!((tab.engine.clock.is_playing(), tab.engine.lab().now(), tab.programs()), (false, now, 1));
     assert!(tab.engine.take_batch(i64::MAX).is_none(), "a paused lab writes nothing more");
 }
@@ -181,7 +181,7 @@ fn a_reload_while_rewound_resumes_at_the_present() {
         visit.iter().any(|m| matches!(m, Update::Terminal(TerminalUpdate::Marks(marks)) if marks.len() == 2)),
         "X-ray buttons stay"
     );
-    assert_eq!((recovered(&tab.reload()), tab.hash(), tab.engine.clock.is_playing()), (None, hash, true));
+    assert_eq!((recovery_notice(&tab.reload()), tab.hash(), tab.engine.clock.is_playing()), (None, hash, true));
 }
 
 #[test]
@@ -212,7 +212,7 @@ fn the_journal_and_the_progress_are_stored_atomically_with_the_lab_metadata() {
     tab.engine.writes_failed(lists.iter().flatten(), false);
     tab.save();
     let hash = tab.hash();
-    assert_eq!((recovered(&tab.reload()), tab.hash()), (None, hash));
+    assert_eq!((recovery_notice(&tab.reload()), tab.hash()), (None, hash));
 }
 
 #[test]
@@ -236,20 +236,20 @@ fn the_step_restarts_after_a_reload_and_after_each_kind_of_recovery() {
         let at_start = tab.hash();
         lose_a_record(&mut tab);
         let goals = tab.goals();
-        assert_eq!(recovered(&reload(&mut tab)), reason.map(|reason| (reason, true)));
+        assert_eq!(recovery_notice(&reload(&mut tab)), reason.map(|reason| (reason, true)));
         assert_eq!((tab.goals(), tab.programs()), (goals, if reason.is_some() { 0 } else { 2 }));
         // The page sends what it has stored; that does not move the start of the step.
         tab.send(LessonRequest::ImportProgress { step: 0, tasks: Vec::new() }.into(), 0);
         assert_eq!(tab.step(), 2);
         // A second reload resumes, and repeats a notice that the learner has not acted on.
         let hash = tab.hash();
-        assert_eq!((recovered(&tab.reload()), tab.hash()), (reason.map(|reason| (reason, true)), hash));
+        assert_eq!((recovery_notice(&tab.reload()), tab.hash()), (reason.map(|reason| (reason, true)), hash));
 
         tab.engine.handle_request(&LessonRequest::TryAgain.into());
         assert_eq!((tab.hash(), tab.goals(), tab.programs(), tab.step()), (at_start, 0, 2, 2), "{reason:?}");
         lose_a_record(&mut tab);
         assert_eq!(tab.goals(), goals);
-        assert_eq!((recovered(&tab.reload()), tab.programs()), (None, 2));
+        assert_eq!((recovery_notice(&tab.reload()), tab.programs()), (None, 2));
     }
 }
 
@@ -259,7 +259,7 @@ fn without_the_journal_only_the_lesson_can_restart() {
     lose_a_record(&mut tab);
     let goals = tab.goals();
     tab.store.values.remove("run:acks");
-    assert_eq!(recovered(&tab.reload()), Some((RecoveryReason::NoJournal, false)));
+    assert_eq!(recovery_notice(&tab.reload()), Some((RecoveryReason::NoJournal, false)));
     assert!([None, Some(0), Some(2)].into_iter().all(|step| tab.engine.is_step_start_lost(step)));
     assert_eq!((tab.goals(), tab.step()), (goals, 2));
 }
@@ -274,7 +274,7 @@ fn a_recovered_run_resumes_without_replaying_what_came_before() {
         }
         // The deadline is counted in checks, of which there is at least one for each second of the run.
         let reload = |tab: &mut Tab, mut checks: u32| {
-            recovered(&tab.reload_with(Replay::Until(&mut || {
+            recovery_notice(&tab.reload_with(Replay::Until(&mut || {
                 checks = checks.saturating_sub(1);
                 checks == 0
             })))
@@ -311,7 +311,7 @@ fn corrupt_stored_run_data_loses_no_kafka_record() {
     for (name, damage, reason) in damages {
         let mut tab = sandbox();
         tab.edit(name, damage);
-        assert_eq!(recovered(&tab.reload()), reason.map(|reason| (reason, false)), "{name}");
+        assert_eq!(recovery_notice(&tab.reload()), reason.map(|reason| (reason, false)), "{name}");
         assert!(tab.records("t").contains("first\n"), "{name}");
     }
 }
@@ -320,9 +320,9 @@ fn corrupt_stored_run_data_loses_no_kafka_record() {
 fn a_journal_that_is_too_long_to_store_loses_no_record() {
     let mut tab = sandbox();
     (0..9).for_each(|_| drop(tab.type_line(1, &format!("# {}", "x".repeat(50_000)), 200)));
-    assert_eq!(recovered(&tab.reload()), Some((RecoveryReason::NoJournal, false)));
+    assert_eq!(recovery_notice(&tab.reload()), Some((RecoveryReason::NoJournal, false)));
     assert!(tab.records("t").contains("first\n"));
-    assert_eq!(recovered(&tab.reload()), None);
+    assert_eq!(recovery_notice(&tab.reload()), None);
 }
 
 #[test]
@@ -366,7 +366,7 @@ fn a_link_to_a_comparison_opens_both_runs() {
 fn a_lesson_can_be_completed_after_a_recovery_and_a_step_restart() {
     let mut tab = acks();
     tab.type_line(2, "fault link 1 2 cut; fault link 1 3 cut", 1_000);
-    assert!(recovered(&tab.reload_with(Replay::Until(&mut || true))).is_some());
+    assert!(recovery_notice(&tab.reload_with(Replay::Until(&mut || true))).is_some());
     tab.send(LessonRequest::TryAgain.into(), 0);
     lose_a_record(&mut tab);
     let consume = "kafka-console-consumer.sh --bootstrap-server localhost:9093 --topic payments --from-beginning";
