@@ -44,7 +44,7 @@ test('search finds a page by its title, by its file and by a word that the cours
   const pages = (query) => search.find(query).groups.flatMap(({ hits }) => hits).map(({ route }) => route.split('#')[0]);
   assert.deepEqual(index.manual.filter(({ title, address }) => !pages(title).includes(address)).map(({ title }) => title), []);
   for (const { source, address } of index.manual) assert.equal(pages(`[ottla] This is not supported. See ${source}.`)[0], address);
-  assert.match(pages('pytest fixture')[0], /^docs\//);
+  for (const query of ['pytest fixture', 'ottla serve']) assert.match(pages(query)[0], /^docs\//, query);
 });
 
 test('every page opens offline, and fits a phone', async (t) => {

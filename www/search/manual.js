@@ -2,10 +2,7 @@
 import { IDENTIFIER } from './language.js';
 import { MiniSearch } from './libraries.js';
 
-/**
- * @typedef {{ heading: string, anchor: string, passages: string[] }} Section
- * @typedef {{ source: string, address: string, title: string, description: string, sections: Section[] }} ManualPage
- */
+/** @import { Hit, ManualPage } from './pages.js' */
 
 /** @param {ManualPage[]} pages */
 export const textsOf = (pages) => pages.flatMap(({ sections }) => sections).flatMap(({ heading, passages }) => [heading, ...passages]);
@@ -37,7 +34,7 @@ export class ManualSearch {
   /**
    * The pages whose files a text names, as in "see docs/python.md".
    * @param {string} text
-   * @returns {import('./pages.js').Hit[]}
+   * @returns {Hit[]}
    */
   pointedTo(text) {
     return this.#pages.filter(({ source }) => text.includes(source)).map(({ address, title, description }) => ({ route: address, title, text: description }));
@@ -47,7 +44,7 @@ export class ManualSearch {
    * The best section of each page that has all words of the query, and whether the first has them all in its title.
    * @param {string} query
    * @param {number} limit
-   * @returns {{ hits: import('./pages.js').Hit[], matchesTitle: boolean }}
+   * @returns {{ hits: Hit[], matchesTitle: boolean }}
    */
   find(query, limit) {
     const wanted = new Set(this.#tokens(query));

@@ -3,7 +3,7 @@
 /**
  * The index, as `src/site/pages/src/search.rs` writes it.
  * @typedef {{ lessons: Lesson[], terms: Term[], tools: Tool[], metrics: Metric[], errors: KnownError[], clientErrors: Note[],
- *   uncovered: Note[], pages: SitePage[], exercises: Exercise[], manual: import('./manual.js').ManualPage[],
+ *   uncovered: Note[], pages: SitePage[], exercises: Exercise[], manual: ManualPage[],
  *   synonyms: Lists, questions: { lesson: Lists, tool: Lists } }} Index
  * @typedef {Record<string, string[]>} Lists
  * @typedef {{ id: string, title: string, chapter: string, minutes: number, description: string, settings: string[],
@@ -16,6 +16,8 @@
  * @typedef {{ name: string, title: string | null, also: string[], clients: Lists, code?: number, retriable: boolean, says: string,
  *   fix: string, lessons: string[], link?: string, exercise?: string, sample: string, anchor: string }} KnownError
  * @typedef {{ name: string, forms: string[], says: string, lessons: string[] }} Note
+ * @typedef {{ heading: string, anchor: string, passages: string[] }} Section
+ * @typedef {{ source: string, address: string, title: string, description: string, sections: Section[] }} ManualPage
  */
 
 /**

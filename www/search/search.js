@@ -86,16 +86,16 @@ export class Search {
   }
 
   /**
-   * Adds the manual's results. Most queries are about Kafka, so they come last, unless the query is the title of a section or has a
-   * word that the course lacks.
+   * Adds the manual's results. Most queries are about Kafka, so they come last, or second if the query matches a section's title.
+   * They come first if it mentions Ottla or has a word that the course lacks.
    * @param {Group[]} groups
    * @param {string} query
    * @returns {Group[]}
    */
   #withManual(groups, query) {
     const { hits, matchesTitle } = this.#manual.find(query, GROUP_SIZE);
-    const isInCourse = this.#language.terms(query).every((term) => this.#courseTerms.has(term));
-    const at = !isInCourse ? 0 : matchesTitle ? 1 : groups.length;
+    const isAboutOttla = this.#language.terms(query).some((term) => term === 'ottla' || !this.#courseTerms.has(term));
+    const at = isAboutOttla && this.#pagesNamed(query).length === 0 ? 0 : matchesTitle ? 1 : groups.length;
     return [...groups.slice(0, at), { kind: 'manual', hits }, ...groups.slice(at)];
   }
 
