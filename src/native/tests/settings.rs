@@ -13,7 +13,8 @@ use ottla_controller::{ControllerConfig, MetadataImage, controller::Controller};
 use ottla_wire::{
     api::{Role, advertised, api_name},
     config::{
-        ConfigKey, ConfigKind, ConfigType, Validator, absence, config_keys, group_absence, group_configs, validate,
+        ConfigKey, ConfigKind, ConfigType, Validator, config_keys, group_configs, unsupported_group_message,
+        unsupported_message, validate,
     },
     messages::{
         IncrementalAlterConfigsRequest,
@@ -187,7 +188,7 @@ fn every_setting_of_servers_topics_and_groups_is_in_the_table() {
         let expected = message.map(|why| format!("[ottla] {}: {why}", key.name));
         // Check both dynamic and static configuration.
         let dynamic_error = controller_error(4, key.name, &value);
-        let reported = absence(ConfigKind::Broker, key.name, &value);
+        let reported = unsupported_message(ConfigKind::Broker, key.name, &value);
         if reported != expected || expected.as_ref().is_some_and(|expected| dynamic_error != *expected) {
             report.push(format!("{}={value}: {reported:?} and {dynamic_error:?}, not {expected:?}", key.name));
         }
@@ -203,7 +204,7 @@ fn every_setting_of_servers_topics_and_groups_is_in_the_table() {
     for config in group_configs() {
         let value = non_default_value(&config.key);
         let expected = refused(&groups, config.key.name).map(|why| format!("[ottla] {}: {why}", config.key.name));
-        let reported = group_absence(config.key.name, &value);
+        let reported = unsupported_group_message(config.key.name, &value);
         if reported != expected
             || expected.is_some_and(|expected| controller_error(32, config.key.name, &value) != expected)
         {

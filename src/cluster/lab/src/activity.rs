@@ -264,7 +264,7 @@ impl Activity {
 
     /// Printed lines that read like errors, whatever their origin. Only the predicate `tool_complained` of older lesson
     /// files needs them; use [`Activity::diagnostics`] instead.
-    pub fn complaints(&self) -> &[LoggedDiagnostic] {
+    pub fn error_like_lines(&self) -> &[LoggedDiagnostic] {
         self.error_lines.lines()
     }
 

@@ -324,7 +324,7 @@ impl Cluster {
         let stdio = if has_log { Stdio { stdout: log.clone(), stderr: log, ..Stdio::null() } } else { Stdio::null() };
         // The error is reported at once, so the node must not look as if it were starting.
         let delay_us = if node.start_error.is_some() { 0 } else { delay_us };
-        world.grant_room(node.host);
+        world.grant_reserve_space(node.host);
         let pid = world.spawn(SpawnSpec { process, host: node.host, stdio, command, reads_stdin: false, delay_us });
         world.run_remotely(pid, node.host, self.laptop);
         if node.is_built_in() {

@@ -10,7 +10,7 @@ use ottla_controller::without_listener_prefix;
 use ottla_shell::{parse_properties, validate_server};
 use ottla_wire::{
     KafkaVersion,
-    config::{ConfigKind, absence_in, config_key_in, validate},
+    config::{ConfigKind, config_key_in, unsupported_message_in, validate},
 };
 use std::{collections::BTreeMap, fmt::Write as _};
 use thiserror::Error;
@@ -160,7 +160,7 @@ fn setting_problem(config: &LabConfig, key: &str, value: &str) -> Option<String>
     if AUTHORIZER_SETTINGS.contains(&key) || key.starts_with(SCRAM_USER_PREFIX) {
         return None;
     }
-    if let Some(unsupported) = absence_in(version, ConfigKind::Broker, name, value) {
+    if let Some(unsupported) = unsupported_message_in(version, ConfigKind::Broker, name, value) {
         return Some(unsupported.trim_start_matches("[ottla] ").to_owned());
     }
     let known = config_key_in(version, ConfigKind::Broker, name).filter(|_| name == key || is_security_setting(name));

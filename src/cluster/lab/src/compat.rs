@@ -96,6 +96,12 @@ impl crate::Activity {
     pub fn dealings(&self) -> &crate::ClientHistory {
         self.client_history()
     }
+
+    /// The former name of [`Activity::error_like_lines`](crate::Activity::error_like_lines()).
+    #[deprecated(note = "renamed to `Activity::error_like_lines`")]
+    pub fn complaints(&self) -> &[crate::LoggedDiagnostic] {
+        self.error_like_lines()
+    }
 }
 
 impl crate::Lab {
@@ -245,6 +251,18 @@ impl crate::Ledger {
     pub fn handed_over(&self, topic: &str) -> impl Iterator<Item = crate::FailoverBatch> {
         self.failover_batches(topic)
     }
+
+    /// The former name of [`Ledger::lost_with_acks`](crate::Ledger::lost_with_acks()).
+    #[deprecated(note = "renamed to `Ledger::lost_with_acks`")]
+    pub fn lost_with(&self, topic: &str, acks: i16) -> u64 {
+        self.lost_with_acks(topic, acks)
+    }
+
+    /// The former name of [`Ledger::retries_without_duplicates`](crate::Ledger::retries_without_duplicates()).
+    #[deprecated(note = "renamed to `Ledger::retries_without_duplicates`")]
+    pub fn repeated_without_harm(&self, topic: &str) -> u64 {
+        self.retries_without_duplicates(topic)
+    }
 }
 
 impl crate::load::LoadConsumer {
@@ -252,5 +270,13 @@ impl crate::load::LoadConsumer {
     #[deprecated(note = "renamed to `LoadConsumer::lost_partitions_unexpectedly`")]
     pub fn was_thrown_out(&self) -> bool {
         self.lost_partitions_unexpectedly()
+    }
+}
+
+impl crate::load::LoadProducer {
+    /// The former name of [`LoadProducer::has_used_stale_leader`](crate::load::LoadProducer::has_used_stale_leader()).
+    #[deprecated(note = "renamed to `LoadProducer::has_used_stale_leader`")]
+    pub fn went_back(&self) -> bool {
+        self.has_used_stale_leader()
     }
 }

@@ -143,5 +143,5 @@ fn is_node(world: &World, cluster: &Cluster, pid: Pid) -> bool {
 }
 
 fn has_client(world: &World, pid: Pid) -> bool {
-    ottla_shell::clients_of(world, pid).is_some_and(|clients| clients.are_there())
+    ottla_shell::clients_of(world, pid).is_some_and(|clients| clients.has_clients())
 }

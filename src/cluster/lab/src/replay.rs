@@ -165,7 +165,7 @@ impl Lab {
     /// Fails if the header does not describe a lab, the configuration is invalid, or the initial disks are missing.
     pub fn begin(journal: &LabJournal) -> Result<Lab, LabError> {
         let origin: StoredOrigin = serde_json::from_value(journal.header.lab.clone())
-            .map_err(|e| LabError::Journal(journal.header.blame(1, &e).to_string()))?;
+            .map_err(|e| LabError::Journal(journal.header.line_error(1, &e).to_string()))?;
         if origin.without_disks {
             return Err(LabError::Journal(TOO_LARGE.to_owned()));
         }

@@ -230,14 +230,14 @@ fn wait_for_goals(
 ) -> Result<(), String> {
     for _ in 0..SOLUTION_TIMEOUT_MS / 1000 {
         session.evaluate_goals(lab);
-        if session.is_won() {
+        if session.is_solved() {
             return Ok(());
         }
         advance_one_second(lab);
     }
     let (goals, _) = session.evaluate_goals(lab);
     let missing = goals.iter().filter(|goal| !goal.done).map(|goal| format!("{}: {}", goal.id, goal.missing));
-    if session.is_won() { Ok(()) } else { Err(missing.collect::<Vec<_>>().join("; ")) }
+    if session.is_solved() { Ok(()) } else { Err(missing.collect::<Vec<_>>().join("; ")) }
 }
 
 /// Plays the solution as a slow learner, who answers each prediction when time pauses for it and reads for a minute

@@ -76,6 +76,12 @@ impl Session {
     pub fn look(&mut self, lab: &Lab) -> (Vec<GoalState>, Vec<String>) {
         self.evaluate_goals(lab)
     }
+
+    /// The former name of [`Session::is_solved`].
+    #[deprecated(note = "renamed to `Session::is_solved`")]
+    pub fn is_won(&self) -> bool {
+        self.is_solved()
+    }
 }
 
 impl Lesson {

@@ -153,7 +153,7 @@ impl Session {
     }
 
     /// Whether all goals are reached, or the challenge has passed a check.
-    pub fn is_won(&self) -> bool {
+    pub fn is_solved(&self) -> bool {
         match self.lesson.challenge {
             Some(_) => self.done.contains(SOLVED),
             None => self.lesson.goals.iter().all(|goal| self.done.contains(&goal.id)),
@@ -237,7 +237,7 @@ impl Session {
         let steps = self.lesson.steps().count() as u32;
         // The result of a challenge also depends on the hints, which the window records.
         let is_completed =
-            if steps == 0 { self.lesson.challenge.is_none() && self.is_won() } else { self.step() == steps };
+            if steps == 0 { self.lesson.challenge.is_none() && self.is_solved() } else { self.step() == steps };
         let status = self.progress.status(task, lab, !self.has_reached_step_goals(), is_paused);
         let go_back_to = match self.missed_in.get(&status.step) {
             Some(cause) => (*cause < status.step).then_some(*cause),
@@ -315,7 +315,7 @@ impl Session {
     /// Copies the test results and the passed check of another session, so that going back in the run keeps them.
     pub fn keep_tests_of(&mut self, other: &Session) {
         self.tests.clone_from(&other.tests);
-        if other.lesson.challenge.is_some() && other.is_won() {
+        if other.lesson.challenge.is_some() && other.is_solved() {
             self.record_solved();
         }
     }

@@ -33,7 +33,7 @@ use ottla_controller::{
 };
 use ottla_fact::{BrokerFact, Fact};
 use ottla_log::CLEAN_SHUTDOWN_FILE;
-use ottla_wire::{ResponseKind, Uuid, config::server_absences_in};
+use ottla_wire::{ResponseKind, Uuid, config::unsupported_server_messages_in};
 use ottla_world::{ConnectionId, Context, Input, Output, Process, Signal, Time};
 use std::{any::Any, collections::BTreeSet, ops::Range, sync::Arc};
 
@@ -276,7 +276,7 @@ impl Process for BrokerNode {
 impl Broker {
     fn start(cx: &mut Context<'_>, config: &BrokerConfig) -> Broker {
         // New clusters reject unsupported settings. A saved cluster warns about them and ignores them.
-        server_absences_in(config.version, &config.settings).for_each(|notice| cx.note(notice));
+        unsupported_server_messages_in(config.version, &config.settings).for_each(|notice| cx.note(notice));
         let dir = &config.log_dir;
         let directory_id = directory_id(cx, config);
         let clean = format!("{dir}/{CLEAN_SHUTDOWN_FILE}");
@@ -480,7 +480,7 @@ impl Broker {
             self.idle = idle;
             return;
         }
-        let outputs = cx.apart(|cx| self.run_round(cx, controller));
+        let outputs = cx.capture_outputs(|cx| self.run_round(cx, controller));
         let is_idle = outputs.iter().all(|output| matches!(output, Output::Log { .. }));
         self.idle = is_idle.then(|| Idle { controller, until: self.next_broker_deadline() });
         outputs.into_iter().for_each(|output| cx.emit(output));

@@ -2,7 +2,7 @@
 
 use crate::{authorization, connections::InFlightRequest, faults, node::Broker, security};
 use bytes::Bytes;
-use ottla_controller::{api_versions, api_versions_beside_zookeeper};
+use ottla_controller::{api_versions, zk_mode_api_versions};
 use ottla_wire::{
     ApiKey, KafkaVersion, Request, WireError, api,
     messages::{ApiVersionsRequest, ApiVersionsResponse},
@@ -91,7 +91,7 @@ impl Broker {
     fn is_served(&self, request: &Request) -> bool {
         match self.config.version {
             KafkaVersion::V4_3 => api::is_supported(api::Role::Broker, request.api_key, request.version),
-            older => api::is_served_beside_zookeeper(older, request.api_key as i16, request.version),
+            older => api::is_served_in_zk_mode(older, request.api_key as i16, request.version),
         }
     }
 
@@ -99,7 +99,7 @@ impl Broker {
     pub(crate) fn api_versions(&self, request: Option<(i16, &ApiVersionsRequest)>) -> ApiVersionsResponse {
         match self.config.version {
             KafkaVersion::V4_3 => api_versions(api::Role::Broker, &self.image, request),
-            older => api_versions_beside_zookeeper(older, request),
+            older => zk_mode_api_versions(older, request),
         }
     }
 }

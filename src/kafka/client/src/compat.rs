@@ -11,3 +11,11 @@ impl crate::JavaError {
         Self::from_error_code(code, message)
     }
 }
+
+impl crate::Producer {
+    /// The former name of [`Producer::has_used_stale_leader`](crate::Producer::has_used_stale_leader()).
+    #[deprecated(note = "renamed to `Producer::has_used_stale_leader`")]
+    pub fn went_back(&self) -> bool {
+        self.has_used_stale_leader()
+    }
+}

@@ -3,7 +3,9 @@
 use crate::network::{NetworkConfig, backoff::Backoff, bootstrap, metadata::Metadata};
 use crate::{JavaError, Jvm, Level, LogLine, Node, security};
 use ottla_security::ClientSecurity;
-use ottla_wire::config::{ConfigKind, ConfigValue, Validator, absence, config_key, parse_valid, validate, value_of};
+use ottla_wire::config::{
+    ConfigKind, ConfigValue, Validator, config_key, parse_valid, unsupported_message, validate, value_of,
+};
 use std::collections::BTreeMap;
 
 /// Typed access to a client's properties. Defaults and validators come from the configuration registry.
@@ -36,7 +38,7 @@ impl<'a> Settings<'a> {
             };
             checked
                 .map_err(|error| JavaError { log: std::mem::take(&mut log), ..JavaError::config(error.to_string()) })?;
-            if let Some(text) = absence(self.kind, key.name, value) {
+            if let Some(text) = unsupported_message(self.kind, key.name, value) {
                 return Err(JavaError { log, ..JavaError::config(text) });
             }
         }

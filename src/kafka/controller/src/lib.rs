@@ -38,12 +38,13 @@ pub use listeners::{
 };
 pub use meter::Meter;
 pub use metrics::{ControllerMetrics, is_unclean_election};
-pub use node::{
-    ControllerNode, api_versions, api_versions_beside_zookeeper, decision_of, error_response, wrong_endpoint,
-};
+pub use node::{ControllerNode, api_versions, decision_of, error_response, wrong_endpoint, zk_mode_api_versions};
 pub use observer::{ControllerAddress, MetadataObserver, MetadataUpdate};
 pub use record::MetadataRecord;
 pub use view::{ControllerView, ReplicaProgress, RoleName};
+
+#[allow(deprecated)]
+pub use crate::compat::api_versions_beside_zookeeper;
 
 /// The user name of a client that has not authenticated, for quotas.
 pub const ANONYMOUS_USER: &str = "ANONYMOUS";

@@ -198,15 +198,15 @@ const TABLE: &[Requirement] = &[
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ottla_wire::api::{Role, advertised, advertised_beside_zookeeper, api_name};
+    use ottla_wire::api::{Role, advertised, advertised_in_zk_mode, api_name};
 
     #[test]
     fn every_advertised_api_has_a_row_and_every_row_is_used() {
         let servers: [(Server, Vec<_>); 4] = [
             (Server::Broker(KafkaVersion::V4_3), advertised(Role::Broker).collect()),
             (CONTROLLER, advertised(Role::Controller).collect()),
-            (V3_9, advertised_beside_zookeeper(KafkaVersion::V3_9).collect()),
-            (V2_8, advertised_beside_zookeeper(KafkaVersion::V2_8).collect()),
+            (V3_9, advertised_in_zk_mode(KafkaVersion::V3_9).collect()),
+            (V2_8, advertised_in_zk_mode(KafkaVersion::V2_8).collect()),
         ];
         let mut unused = TABLE.to_vec();
         for (server, apis) in servers {

@@ -1,6 +1,9 @@
 //! The authorized operations bit field in responses, with one bit per `AclOperation`. These are the values when every
 //! operation is allowed; an authorizer clears the other bits.
 
+#[allow(deprecated)]
+pub use crate::compat::if_asked;
+
 const CREATE: i32 = 1 << 5;
 const DELETE: i32 = 1 << 6;
 const ALTER: i32 = 1 << 7;
@@ -23,6 +26,6 @@ pub const ON_TOPIC: i32 = READ | WRITE | CREATE | DELETE | ALTER | DESCRIBE | DE
 pub const ON_GROUP: i32 = READ | DELETE | DESCRIBE | DESCRIBE_CONFIGS | ALTER_CONFIGS;
 
 /// Returns `operations` if the client requested them, and [`NOT_ASKED_FOR`] otherwise.
-pub fn if_asked(requested: bool, operations: i32) -> i32 {
+pub fn operations_if_requested(requested: bool, operations: i32) -> i32 {
     if requested { operations } else { NOT_ASKED_FOR }
 }

@@ -36,11 +36,11 @@ pub use error_code::ErrorCode;
 pub use frame::{
     FrameSplitter, MAX_FRAME_BYTES, Request, WireError, decode_request, decode_response, encode_message,
     encode_request, encode_response, encode_response_message, fit_request, fit_response, later, length_prefixed,
-    lift_response, peek_api, peek_correlation_id, refuse_streams, request_api_key, response_api_key, streams,
-    throttle_time_ms, zk,
+    peek_api, peek_correlation_id, refuse_streams, request_api_key, response_api_key, streams, throttle_time_ms,
+    upgrade_response, zk,
 };
 pub use text::{group_id, str_bytes, topic_name, transactional_id};
-pub use topic_names::{topic_name_fault, topic_names_collide};
+pub use topic_names::{invalid_topic_name_message, topic_names_collide};
 pub use version::{KafkaVersion, UnknownVersion};
 
 pub use indexmap;
@@ -55,7 +55,7 @@ pub use uuid;
 pub use uuid::Uuid;
 
 #[allow(deprecated)]
-pub use crate::compat::allowed;
+pub use crate::compat::{allowed, lift_response, topic_name_fault};
 
 /// A topic ID and a partition index (Kafka: `TopicIdPartition`).
 pub type TopicIdPartition = (Uuid, i32);

@@ -4,7 +4,7 @@
 const MAX_NAME_LENGTH: usize = 249;
 
 /// Returns an error message if the topic name is invalid.
-pub fn topic_name_fault(name: &str) -> Option<String> {
+pub fn invalid_topic_name_message(name: &str) -> Option<String> {
     let allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
     let reason = if name.is_empty() {
         "the empty string is not allowed".to_owned()
@@ -46,7 +46,10 @@ mod tests {
             ),
         ];
         for (name, reason) in cases {
-            assert_eq!(topic_name_fault(name), reason.map(|reason| format!("Topic name is invalid: {reason}")));
+            assert_eq!(
+                invalid_topic_name_message(name),
+                reason.map(|reason| format!("Topic name is invalid: {reason}"))
+            );
         }
         let pairs = [("a.b", "a_b"), ("a.b", "a.b"), ("a", "b")];
         assert_eq!(pairs.map(|(a, b)| topic_names_collide(a, b)), [true, false, false]);

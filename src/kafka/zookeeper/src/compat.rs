@@ -14,6 +14,12 @@ impl crate::Op {
     pub const fn of(code: i32) -> Option<Self> {
         Self::from_code(code)
     }
+
+    /// The former name of [`Op::is_newer_than_3_5`](crate::Op::is_newer_than_3_5()).
+    #[deprecated(note = "renamed to `Op::is_newer_than_3_5`")]
+    pub const fn is_later(self) -> bool {
+        self.is_newer_than_3_5()
+    }
 }
 
 impl crate::Session {
@@ -21,6 +27,13 @@ impl crate::Session {
     #[deprecated(note = "renamed to `Session::from_connect_string`")]
     pub fn of(connect: crate::ConnectString, timeout_ms: u32) -> crate::Session {
         Self::from_connect_string(connect, timeout_ms)
+    }
+
+    /// The former name of [`Session::with_fail_fast`](crate::Session::with_fail_fast()).
+    #[deprecated(note = "renamed to `Session::with_fail_fast`")]
+    #[must_use]
+    pub fn impatient(self) -> crate::Session {
+        self.with_fail_fast()
     }
 }
 

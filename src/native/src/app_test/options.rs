@@ -61,7 +61,7 @@ pub struct Options {
 }
 
 fn topic(name: &str) -> Result<String, String> {
-    ottla_wire::topic_name_fault(name).map_or_else(|| Ok(name.to_owned()), Err)
+    ottla_wire::invalid_topic_name_message(name).map_or_else(|| Ok(name.to_owned()), Err)
 }
 
 impl Options {

@@ -35,7 +35,7 @@ use compose::ComposeFile;
 use data::{DataDir, DataError};
 use free_ports::Reservation;
 use ottla_lab::{HealthError, Lab, LabError};
-use ottla_wire::config::server_absences_in;
+use ottla_wire::config::unsupported_server_messages_in;
 use process::Parent;
 use security::Security;
 use server::Server;
@@ -152,7 +152,7 @@ fn open(options: &Options) -> Result<Server, ServeError> {
     if !options.verbose && !options.console {
         lab.disable_tracing();
     }
-    server_absences_in(lab.config().version, &lab.config().settings).for_each(output::log);
+    unsupported_server_messages_in(lab.config().version, &lab.config().settings).for_each(output::log);
     security.iter().for_each(|security| security.install_console_files(&mut lab));
     if data.is_some() {
         lab.track_writes();

@@ -9,7 +9,7 @@ use bytesize::ByteSize;
 use ottla_lab::{ExternalListener, LabConfig};
 use ottla_wire::{
     KafkaVersion,
-    config::{ConfigKind, absence_in, config_key, config_key_in, validate},
+    config::{ConfigKind, config_key, config_key_in, unsupported_message_in, validate},
 };
 use std::path::PathBuf;
 
@@ -158,7 +158,7 @@ fn check(version: KafkaVersion, key: &str, value: &str) -> Result<(), String> {
     if ottla_lab::MANAGED_SETTINGS.contains(&key) {
         return Err(msg!(cli_serve_managed_property, key));
     }
-    absence_in(version, ConfigKind::Broker, key, value).map_or(Ok(()), Err)
+    unsupported_message_in(version, ConfigKind::Broker, key, value).map_or(Ok(()), Err)
 }
 
 #[cfg(test)]

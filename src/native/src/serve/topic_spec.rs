@@ -2,12 +2,12 @@
 
 use crate::messages::msg;
 use ottla_wire::{
-    RequestKind,
+    RequestKind, invalid_topic_name_message,
     messages::{
         CreateTopicsRequest,
         create_topics_request::{CreatableTopic, CreatableTopicConfig},
     },
-    str_bytes, topic_name, topic_name_fault,
+    str_bytes, topic_name,
 };
 use std::str::FromStr;
 
@@ -35,7 +35,7 @@ impl FromStr for TopicSpec {
         }
         let mut parts = text.splitn(3, ':');
         let name = parts.next().unwrap_or_default().to_owned();
-        topic_name_fault(&name).map_or(Ok(()), Err)?;
+        invalid_topic_name_message(&name).map_or(Ok(()), Err)?;
         let mut count = || match parts.next().map(str::parse) {
             None => Ok(-1),
             Some(Ok(count @ 1..=MAX_PARTITIONS)) => Ok(count),

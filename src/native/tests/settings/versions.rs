@@ -3,7 +3,7 @@
 use super::{SettingsTable, non_default_value, root};
 use ottla_wire::{
     KafkaVersion,
-    config::{ConfigKey, ConfigKind, absence_in, config_key, config_keys_in},
+    config::{ConfigKey, ConfigKind, config_key, config_keys_in, unsupported_message_in},
 };
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -51,7 +51,7 @@ fn every_removed_setting_is_in_the_table() {
     let table = SettingsTable::read("former");
     let mut report = table.problems(&removed.iter().map(|(.., key)| key.name.to_owned()).collect());
     for (version, kind, key) in removed {
-        let message = absence_in(version, kind, key.name, &non_default_value(key));
+        let message = unsupported_message_in(version, kind, key.name, &non_default_value(key));
         let expected = table.refused.iter().find(|(_, names)| names.iter().any(|name| name == key.name));
         let expected = expected.map(|(reason, _)| format!("[ottla] {}: {reason}", key.name));
         if message != expected {

@@ -21,3 +21,17 @@ impl<'a> crate::files::Files<'a> {
         Self::new(cx)
     }
 }
+
+/// The former name of [`parent_exists`](crate::files::parent_exists()).
+#[deprecated(note = "renamed to `parent_exists`")]
+pub fn has_place(disk: &ottla_world::Disk, cwd: &str, name: &str) -> bool {
+    crate::files::parent_exists(disk, cwd, name)
+}
+
+impl crate::getopt::Args {
+    /// The former name of [`Args::parse_short_options`](crate::getopt::Args::parse_short_options()).
+    #[deprecated(note = "renamed to `Args::parse_short_options`")]
+    pub fn by_letters(tool: &str, args: &[String], flags: &str, valued: &str) -> Result<crate::getopt::Args, String> {
+        Self::parse_short_options(tool, args, flags, valued)
+    }
+}

@@ -7,6 +7,9 @@ use bytes::Bytes;
 use ottla_collections::StableSort;
 use ottla_world::{Context, Disk, HostId, OtherDisks, World};
 
+#[allow(deprecated)]
+pub use crate::compat::has_place;
+
 /// The name of the marker file that lets a directory exist while it is empty. A hidden directory with this name stores the
 /// modes of its sibling files.
 const MARKER: &str = ".";
@@ -309,7 +312,7 @@ pub fn is_directory(disk: &Disk, name: &str) -> bool {
 }
 
 /// Whether a file's parent directory exists. The working directory and its ancestors always do.
-pub fn has_place(disk: &Disk, cwd: &str, name: &str) -> bool {
+pub fn parent_exists(disk: &Disk, cwd: &str, name: &str) -> bool {
     let parent = name.rsplit_once('/').map_or("", |(parent, _)| parent);
     parent == cwd || cwd.starts_with(&format!("{parent}/")) || is_directory(disk, parent)
 }

@@ -61,7 +61,7 @@ impl Args {
     ///
     /// # Errors
     /// Returns getopt's message for an invalid option or a missing value.
-    pub fn by_letters(tool: &str, args: &[String], flags: &str, valued: &str) -> Result<Args, String> {
+    pub fn parse_short_options(tool: &str, args: &[String], flags: &str, valued: &str) -> Result<Args, String> {
         let takes_value =
             |letter| if flags.contains(letter) { Some(false) } else { valued.contains(letter).then_some(true) };
         Args::parse_with(tool, &[], args, false, &takes_value)

@@ -31,7 +31,7 @@ impl<'a> Clients<'a> {
     }
 
     /// Whether the program has or will create a Kafka client.
-    pub fn are_there(&self) -> bool {
+    pub fn has_clients(&self) -> bool {
         self.reads() || self.writes() || self.admin.is_some()
     }
 

@@ -3,7 +3,7 @@
 use crate::worker::Properties;
 use bytes::Bytes;
 use ottla_client::JavaError;
-use ottla_command::files::{Files, has_place, resolve};
+use ottla_command::files::{Files, parent_exists, resolve};
 use ottla_java::Tool;
 use ottla_world::DiskError;
 
@@ -49,7 +49,7 @@ fn writable_name(tool: &Tool<'_, '_>, path: &str) -> Result<Option<String>, Java
         Ok(None)
     } else if files.is_directory(&name) {
         Err(JavaError::new("java.nio.file.FileSystemException", format!("{path}: Is a directory")))
-    } else if has_place(tool.cx.own_disk(), cwd, &name) {
+    } else if parent_exists(tool.cx.own_disk(), cwd, &name) {
         Ok(Some(name))
     } else {
         Err(no_such_file(path))

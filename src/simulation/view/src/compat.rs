@@ -361,3 +361,11 @@ pub type Told = crate::TimelineEvent;
 /// The former name of [`TransactionOutcome`](crate::TransactionOutcome).
 #[deprecated(note = "renamed to `TransactionOutcome`")]
 pub type Fate = crate::TransactionOutcome;
+
+impl crate::FaultKind {
+    /// The former name of [`FaultKind::is_link_fault`](crate::FaultKind::is_link_fault()).
+    #[deprecated(note = "renamed to `FaultKind::is_link_fault`")]
+    pub fn is_of_link(self) -> bool {
+        self.is_link_fault()
+    }
+}

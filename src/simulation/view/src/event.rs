@@ -204,7 +204,7 @@ pub enum FaultKind {
 
 impl FaultKind {
     /// Whether the fault applies to a link.
-    pub fn is_of_link(self) -> bool {
+    pub fn is_link_fault(self) -> bool {
         use FaultKind::{LinkCut, LinkHealed, LinkLoses, LinkLosesNext, LinkSlowed};
         matches!(self, LinkCut { .. } | LinkHealed { .. } | LinkSlowed { .. } | LinkLoses { .. } | LinkLosesNext { .. })
     }

@@ -148,7 +148,7 @@ impl<'a> Context<'a> {
 
     /// Runs `part`, a nested state machine, and returns its outputs instead of applying them. The process can intercept some
     /// and forward the rest with [`Context::emit`].
-    pub fn apart(&mut self, part: impl FnOnce(&mut Context<'_>)) -> Vec<Output> {
+    pub fn capture_outputs(&mut self, part: impl FnOnce(&mut Context<'_>)) -> Vec<Output> {
         let mut outputs = Vec::new();
         part(&mut Context {
             now: self.now,

@@ -81,7 +81,7 @@ impl JournalHeader {
     }
 
     /// Converts the JSON error for a line into a [`JournalError`].
-    pub fn blame(&self, line: usize, error: &serde_json::Error) -> JournalError {
+    pub fn line_error(&self, line: usize, error: &serde_json::Error) -> JournalError {
         classify_error(self.other_version(), line, error)
     }
 }
@@ -127,7 +127,7 @@ impl<I: Serialize + DeserializeOwned> Journal<I> {
             .map_err(|e| classify_error(parse_other_version(first).as_deref(), n + 1, &e))?;
         let mut entries: Vec<JournalEntry<I>> = Vec::new();
         for (n, line) in lines {
-            let entry: JournalEntry<I> = serde_json::from_str(line).map_err(|e| header.blame(n + 1, &e))?;
+            let entry: JournalEntry<I> = serde_json::from_str(line).map_err(|e| header.line_error(n + 1, &e))?;
             if entries.last().is_some_and(|last| last.at > entry.at) {
                 return Err(JournalError::Order { line: n + 1 });
             }

@@ -146,14 +146,14 @@ impl ClientTable {
             log.queue_lines();
         }
         let mut created = None;
-        let outputs = cx.apart(|cx| {
+        let outputs = cx.capture_outputs(|cx| {
             created = Some(match role {
                 Role::Producer => PyProducer::new(cx, &config).map(|client| Kind::Producer(Box::new(client))),
                 Role::Consumer => PyConsumer::new(cx, &config).map(|client| Kind::Consumer(Box::new(client))),
                 Role::Admin => PyAdmin::new(cx, &config).map(|client| Kind::Admin(Box::new(client))),
             });
         });
-        let kind = created.expect("apart() runs its closure")?;
+        let kind = created.expect("capture_outputs() runs its closure")?;
         config.warnings().iter().for_each(|(level, fact, text)| log.line(cx, *level, fact, text));
         log.forward(cx, outputs);
         self.open.insert(
@@ -236,9 +236,9 @@ impl Client {
     /// Runs `work`, and lets the log see the connections that it opens and closes.
     fn run<T>(&mut self, cx: &mut Context<'_>, work: impl FnOnce(&mut Client, &mut Context<'_>) -> T) -> T {
         let mut result = None;
-        let outputs = cx.apart(|cx| result = Some(work(self, cx)));
+        let outputs = cx.capture_outputs(|cx| result = Some(work(self, cx)));
         self.log.forward(cx, outputs);
-        result.expect("apart() runs its closure")
+        result.expect("capture_outputs() runs its closure")
     }
 
     fn call(&mut self, cx: &mut Context<'_>, request: &Request<'_>) -> Result<Progress, Exception> {

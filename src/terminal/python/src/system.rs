@@ -1,7 +1,7 @@
 //! The calls for clocks, files and the process's identity.
 
 use crate::call::{Args, Exception, Progress, Request, is_due};
-use ottla_command::files::{Files, has_place, make_directory, resolve};
+use ottla_command::files::{Files, make_directory, parent_exists, resolve};
 use ottla_interpreter::Value;
 use ottla_world::{Context, DiskError, Source};
 
@@ -110,5 +110,5 @@ fn check_writable(cx: &Context<'_>, cwd: &str, name: &str, path: &str) -> Result
     if files.is_foreign(name.split('/').next().unwrap_or_default()) {
         return Err(Exception::Os("PermissionError", 13, "Permission denied", path.to_owned()));
     }
-    if has_place(cx.own_disk(), cwd, name) { Ok(()) } else { Err(not_found(path)) }
+    if parent_exists(cx.own_disk(), cwd, name) { Ok(()) } else { Err(not_found(path)) }
 }

@@ -23,10 +23,13 @@ pub use ottla_kafkatools::{
 };
 pub use ottla_python as python;
 pub use program::{CommandInfo, CommandKind};
-pub use shell::{Shell, ShellOptions, commands, is_command, shell_beside, shell_process};
+pub use shell::{Shell, ShellOptions, commands, is_command, shell_for_version, shell_process};
 
 #[allow(deprecated)]
 pub use ottla_kafkatools::Book;
+
+#[allow(deprecated)]
+pub use crate::compat::shell_beside;
 
 /// The manual pages of Kafka's tools and of the Avro console tools.
 pub mod manual {

@@ -7,13 +7,16 @@ use crate::program::{CATALOGUE, CommandInfo, catalogue};
 use ottla_wire::KafkaVersion;
 use ottla_world::Process;
 
+#[allow(deprecated)]
+pub use crate::compat::shell_beside;
+
 /// Creates a shell process with the default Kafka version's tools.
 pub fn shell_process(options: ShellOptions) -> Box<dyn Process> {
-    shell_beside(KafkaVersion::default(), options)
+    shell_for_version(KafkaVersion::default(), options)
 }
 
 /// Creates a shell process with the tools of a given Kafka version.
-pub fn shell_beside(version: KafkaVersion, mut options: ShellOptions) -> Box<dyn Process> {
+pub fn shell_for_version(version: KafkaVersion, mut options: ShellOptions) -> Box<dyn Process> {
     options.env.catalogue = catalogue(version);
     ottla_bash::shell::shell_process(options)
 }

@@ -108,5 +108,5 @@ fn replace_process(lab: &mut Lab, call: &Call<'_>, mut args: Vec<String>, own: B
     args.insert(0, "exec".to_owned());
     let env = Environment { variables, catalogue: catalogue(lab.cluster.version()) };
     let inner = Invocation { name: "docker".to_owned(), args, cwd: call.cwd.to_owned(), env };
-    lab.world.go_on_as(call.pid, docker_exec(&inner).process, inner.command_line(), 0);
+    lab.world.replace_program(call.pid, docker_exec(&inner).process, inner.command_line(), 0);
 }

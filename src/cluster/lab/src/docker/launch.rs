@@ -92,7 +92,7 @@ fn invocation(lab: &Lab, name: &str, args: Vec<String>) -> Invocation {
 fn spawn(lab: &mut Lab, container: &Container, process: Box<dyn Process>, command: String, delay_us: u64) -> Pid {
     let (host, log) = (container.host, Sink::File(container.log_path()));
     let stdio = Stdio { stdout: log.clone(), stderr: log, ..Stdio::null() };
-    lab.world.grant_room(host);
+    lab.world.grant_reserve_space(host);
     let pid = lab.world.spawn(SpawnSpec { process, host, stdio, command, reads_stdin: false, delay_us });
     lab.world.run_remotely(pid, host, lab.cluster.laptop());
     lab.world.limit_output_files(pid, MAX_LOG_BYTES);

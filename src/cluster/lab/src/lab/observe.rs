@@ -74,7 +74,7 @@ impl Lab {
             if !self.hit_waits.is_empty() {
                 crate::faults::requests::poll_waits(self);
             }
-            let requests = self.world.take_questions();
+            let requests = self.world.take_host_requests();
             if requests.is_empty() && !self.restart_healed_node() {
                 return;
             }

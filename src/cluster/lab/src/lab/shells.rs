@@ -10,7 +10,7 @@ use ottla_shell::{
     complete::{Candidates, complete_in},
     files::Files,
     program::catalogue,
-    shell_beside,
+    shell_for_version,
 };
 use ottla_world::{CaptureId, Pid, Process, Signal, Sink, Source, SpawnSpec, Stdio, TerminalId};
 
@@ -36,7 +36,7 @@ impl Lab {
     fn shell(&self, script: Option<&str>, stdio: Stdio, terminal: Option<TerminalId>) -> SpawnSpec {
         let command = script.map_or_else(|| "bash".to_owned(), |s| format!("bash -c {s}"));
         let options = ShellOptions { script: script.map(str::to_owned), terminal, ..ShellOptions::default() };
-        let process = shell_beside(self.cluster.version(), options);
+        let process = shell_for_version(self.cluster.version(), options);
         SpawnSpec { process, host: self.cluster.laptop(), stdio, command, reads_stdin: true, delay_us: 0 }
     }
 

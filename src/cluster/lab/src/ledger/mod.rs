@@ -122,13 +122,13 @@ impl Ledger {
 
     /// The number of a topic's lost records that were acknowledged with this `acks`. Only individually stored batches
     /// are counted.
-    pub fn lost_with(&self, topic: &str, acks: i16) -> u64 {
+    pub fn lost_with_acks(&self, topic: &str, acks: i16) -> u64 {
         let acked_batches = self.partitions_of(topic).flat_map(|ledger| ledger.acked_batches.values());
         acked_batches.filter(|batch| batch.lost && batch.acks == acks).map(|batch| batch.records).sum()
     }
 
     /// The number of a topic's batches that were retried before their acknowledgement and did not cause a duplicate.
-    pub fn repeated_without_harm(&self, topic: &str) -> u64 {
+    pub fn retries_without_duplicates(&self, topic: &str) -> u64 {
         let sent = self.partitions_of(topic).flat_map(|ledger| ledger.sent.values());
         sent.filter(|sent| sent.was_retried && (1..=sent.intended_count as usize).contains(&sent.log_offsets.len()))
             .count() as u64

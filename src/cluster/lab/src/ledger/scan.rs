@@ -228,7 +228,7 @@ fn explains_loss(kind: &EventKind, topic_partition: &PartitionKey, lost: &[(i64,
             matches!(change, Change::Partition(change) if (&change.topic, change.partition) == (&topic_partition.0, topic_partition.1))
         }),
         EventKind::Fault(Fault { node, what: kind, .. }) => {
-            !kind.is_of_link() && lost.iter().any(|(_, batch)| batch.node == Some(*node))
+            !kind.is_link_fault() && lost.iter().any(|(_, batch)| batch.node == Some(*node))
         }
         _ => false,
     }

@@ -98,9 +98,9 @@ impl LoadProducer {
         self.pipelined
     }
 
-    /// Whether it fell back to a previous leader ([`Producer::went_back`]).
-    pub fn went_back(&self) -> bool {
-        self.producer.went_back()
+    /// Whether it fell back to a previous leader ([`Producer::has_used_stale_leader`]).
+    pub fn has_used_stale_leader(&self) -> bool {
+        self.producer.has_used_stale_leader()
     }
 
     /// How many records were sent.

@@ -145,7 +145,7 @@ impl ServerNode {
     fn feed(&mut self, cx: &mut Context<'_>, role: Role, input: Input) {
         let mut queue = VecDeque::from([(role, input)]);
         while let Some((role, input)) = queue.pop_front() {
-            let outputs = cx.apart(|cx| match role {
+            let outputs = cx.capture_outputs(|cx| match role {
                 Role::Broker => self.broker.iter_mut().for_each(|broker| broker.handle(cx, input.clone())),
                 Role::Controller => self.controller.iter_mut().for_each(|node| node.handle(cx, input.clone())),
             });
@@ -333,7 +333,7 @@ impl ServerNode {
             return self.exit(cx, 1);
         }
         let mut progress = Progress::Nothing;
-        for output in cx.apart(|cx| progress = discovery.handle(cx, input)) {
+        for output in cx.capture_outputs(|cx| progress = discovery.handle(cx, input)) {
             self.emit(cx, output);
         }
         match progress {

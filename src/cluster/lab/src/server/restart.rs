@@ -46,7 +46,7 @@ pub(super) fn take_over(
     let plan = plan(cluster, world, id, launch)?;
     cluster.load(world, &plan);
     cluster.nodes.entry(id).and_modify(|node| node.pid = Some(pid));
-    world.grant_room(host);
+    world.grant_reserve_space(host);
     world.run_remotely(pid, host, cluster.laptop());
     crate::hosts::state::supervise_node(world, pid);
     Ok(plan)

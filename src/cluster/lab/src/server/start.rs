@@ -15,7 +15,7 @@ use crate::{
 use ottla_client::JavaError;
 use ottla_log::parse_log_dir_name;
 use ottla_shell::files::entries;
-use ottla_wire::{KafkaVersion, config::server_absences_in};
+use ottla_wire::{KafkaVersion, config::unsupported_server_messages_in};
 use ottla_world::{Disk, HostId, Pid, Process, World};
 use std::collections::BTreeMap;
 
@@ -88,7 +88,7 @@ impl Launch<'_> {
             (plan, command)
         };
         let node = plan.id;
-        world.go_on_as(pid, plan.into_process(), command, STARTUP_US);
+        world.replace_program(pid, plan.into_process(), command, STARTUP_US);
         lab.record_fault(LabInput::Node { node, action: NodeAction::Start });
         Ok(())
     }
@@ -105,7 +105,7 @@ impl Launch<'_> {
         let Launch { file, properties, cluster_id, .. } = self;
         let wall_ms = world.wall_ms(host);
         let fatal = |when: &str, error: &JavaError| server_log::fatal(wall_ms, when, &ottla_shell::stack_trace(error));
-        let unsupported = server_absences_in(cluster.version(), &properties).next();
+        let unsupported = unsupported_server_messages_in(cluster.version(), &properties).next();
         ottla_shell::validate_server(cluster.version(), &properties).map_err(|error| fatal("", &error))?;
         let version_and_id = (cluster.version(), cluster_id.unwrap_or(cluster.cluster_id()));
         let formatting = match cluster_id {

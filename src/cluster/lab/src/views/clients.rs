@@ -58,7 +58,8 @@ fn card(lab: &Lab, image: Option<&MetadataImage>, info: &ProcessInfo) -> Option<
         lab.activity.peers_of(pid).into_iter().filter_map(|peer| lab.node_of(peer)).collect();
     let all = ottla_shell::all_clients_of(&lab.world, pid);
     let is_service = lab.activity.is_service(pid);
-    let clients = if is_service { Some(combine_tasks(&all)) } else { all.first().copied() }.filter(Clients::are_there);
+    let clients =
+        if is_service { Some(combine_tasks(&all)) } else { all.first().copied() }.filter(Clients::has_clients);
     // If the program's clients cannot be inspected, classify it by the requests that it sent.
     let seen = lab.activity.produces_and_fetches(pid);
     let (produces, fetches) = clients.map_or(seen, |clients| (clients.writes(), clients.reads()));

@@ -4,7 +4,7 @@ use super::*;
 use bytes::Bytes;
 use ottla_wire::{
     ApiKey, ResponseKind,
-    api::{Role, advertised, advertised_beside_zookeeper},
+    api::{Role, advertised, advertised_in_zk_mode},
     decode_response, encode_message,
     messages::{ApiVersionsRequest, MetadataRequest, SaslAuthenticateRequest, SaslHandshakeRequest},
     str_bytes,
@@ -55,7 +55,7 @@ fn only_api_versions_and_the_sasl_exchange_are_answered() {
     for version in VERSIONS {
         let mut lab = secured_lab(version);
         let servers: Vec<(u16, Vec<_>)> = match version.has_zookeeper() {
-            true => vec![(9092, advertised_beside_zookeeper(version).collect())],
+            true => vec![(9092, advertised_in_zk_mode(version).collect())],
             false => vec![
                 (9092, advertised(Role::Broker).collect()),
                 (CONTROLLER_PORT, advertised(Role::Controller).collect()),

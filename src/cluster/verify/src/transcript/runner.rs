@@ -12,7 +12,7 @@ use ottla_lab::{
     Lab, LabConfig, Spawned,
     protocol::{LabInput, NodeAction},
 };
-use ottla_wire::config::{ConfigKind, config_key_in, server_absences_in, validate};
+use ottla_wire::config::{ConfigKind, config_key_in, unsupported_server_messages_in, validate};
 
 /// The default quiet period: the time without output after which a terminal's output counts as complete.
 pub(super) const QUIET_MS: u64 = 2500;
@@ -60,7 +60,9 @@ fn check_settings(script: &Script) -> Result<(), String> {
             validate(key, value).map_err(|error| format!("{error}\n"))?;
         }
     }
-    server_absences_in(script.version, &script.settings).next().map_or(Ok(()), |message| Err(message + "\n"))
+    unsupported_server_messages_in(script.version, &script.settings)
+        .next()
+        .map_or(Ok(()), |message| Err(message + "\n"))
 }
 
 impl Runner {

@@ -51,7 +51,7 @@ fn report(session: &Session, lab: &Lab, violation: Option<Violation>) -> TestRep
 /// The completed tasks, and whether the goal is reached.
 fn state(session: &mut Session, lab: &Lab) -> (Vec<u32>, bool) {
     session.evaluate_goals(lab);
-    (session.status(lab, false).done, session.is_won())
+    (session.status(lab, false).done, session.is_solved())
 }
 
 #[test]

@@ -83,7 +83,7 @@ impl DeliveryPredicate {
         match self {
             P::LostWithAcks { topic, acks, at_least } => {
                 let acks_name = if *acks == 1 { "1" } else { "all" };
-                let lost = facts.ledger.lost_with(topic, *acks);
+                let lost = facts.ledger.lost_with_acks(topic, *acks);
                 require_at_least(lost, *at_least, &|count| {
                     msg!(goal_lost_with_acks, count, wanted = at_least, acks = acks_name)
                 })
@@ -105,7 +105,7 @@ impl DeliveryPredicate {
                 })
             }
             P::RepeatedWithoutHarm { topic, at_least } => match facts.ledger.duplicated_in(topic) {
-                0 => require_at_least(facts.ledger.repeated_without_harm(topic), *at_least, &|count| {
+                0 => require_at_least(facts.ledger.retries_without_duplicates(topic), *at_least, &|count| {
                     msg!(goal_retried_safely, count, wanted = at_least)
                 }),
                 duplicated => Verdict::Missing(msg!(goal_has_duplicates, topic, count = duplicated)),

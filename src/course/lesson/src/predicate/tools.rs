@@ -83,7 +83,8 @@ impl ToolPredicate {
                 })
             }
             ToolPredicate::ToolComplained { tool, of } => {
-                let mut lines = facts.activity.complaints().iter().filter(|complaint| complaint.line.contains(of));
+                let mut lines =
+                    facts.activity.error_like_lines().iter().filter(|complaint| complaint.line.contains(of));
                 let done = lines.any(|complaint| facts.tool_runs(tool, &[]).any(|run| run.pid == complaint.pid));
                 done_if(done, || msg!(goal_tool_no_error, tool, text = of))
             }

@@ -169,7 +169,7 @@ fn a_fault_counts_from_the_menu_too_but_not_on_another_broker() {
 fn a_lesson_is_completed_only_after_its_last_step() {
     let lesson = lesson("first-records");
     let mut learner = at_task(&lesson, "still there?");
-    assert!(!learner.status().is_completed && learner.session.is_won());
+    assert!(!learner.status().is_completed && learner.session.is_solved());
     learner.perform(&Step::Type(0, "still there?".to_owned()));
     learner.wait_ms(500);
     learner.finish().unwrap();

@@ -33,7 +33,7 @@ pub(crate) struct AuthorizedTopics<'a> {
 impl TopicLookup for AuthorizedTopics<'_> {
     fn subscribable_topics(&self, group: &str) -> Vec<String> {
         let BrokerAuthorization { shared, subscribers, .. } = self.authorization;
-        let check = subscribers.get(group).and_then(|caller| shared.unreported(self.image, caller));
+        let check = subscribers.get(group).and_then(|caller| shared.unreported_check(self.image, caller));
         let mut names = self.image.subscribable_topics(group);
         let api = ApiKey::ConsumerGroupHeartbeat;
         names.retain(|name| check.as_ref().is_some_and(|check| check.would_allow(api, ResourceType::Topic, name)));

@@ -77,7 +77,8 @@ impl GroupCoordinator {
             let row = DescribedGroup::default().with_group_id(id.clone()).with_authorized_operations(i32::MIN);
             let text = match self.group(id) {
                 Ok((_, Group::Classic(group))) => {
-                    let operations = acl_ops::if_asked(r.include_authorized_operations, acl_ops::ON_GROUP);
+                    let operations =
+                        acl_ops::operations_if_requested(r.include_authorized_operations, acl_ops::ON_GROUP);
                     return to_described_group(row, group).with_authorized_operations(operations);
                 }
                 Ok(_) => format!("Group {} is not a classic group.", &**id),
@@ -105,7 +106,8 @@ impl GroupCoordinator {
             let (error, text) = match self.group(id) {
                 _ if id.is_empty() => (ErrorCode::InvalidGroupId, None),
                 Ok((_, Group::Consumer(group))) => {
-                    let operations = acl_ops::if_asked(r.include_authorized_operations, acl_ops::ON_GROUP);
+                    let operations =
+                        acl_ops::operations_if_requested(r.include_authorized_operations, acl_ops::ON_GROUP);
                     return group.to_described_group(assignor, ctx.topics).with_authorized_operations(operations);
                 }
                 Ok(_) => (ErrorCode::GroupIdNotFound, Some(format!("Group {} is not a consumer group.", &**id))),

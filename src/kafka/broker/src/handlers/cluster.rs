@@ -36,7 +36,8 @@ impl Broker {
         };
         let brokers: Vec<DescribeClusterBroker> = visible.filter_map(row).collect();
         let controller = self.reported_controller(cx, brokers.iter().map(|broker| broker.broker_id));
-        let operations = acl_ops::if_asked(request.include_cluster_authorized_operations, acl_ops::ON_CLUSTER);
+        let operations =
+            acl_ops::operations_if_requested(request.include_cluster_authorized_operations, acl_ops::ON_CLUSTER);
         let response = DescribeClusterResponse::default()
             .with_endpoint_type(1)
             .with_cluster_id(str_bytes(&self.config.cluster_id))

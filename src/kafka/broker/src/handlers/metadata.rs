@@ -148,7 +148,8 @@ impl Broker {
                 self.auto_create(cx.now(), &name, Some(id));
             }
         }
-        let operations = acl_ops::if_asked(request.include_cluster_authorized_operations, acl_ops::ON_CLUSTER);
+        let operations =
+            acl_ops::operations_if_requested(request.include_cluster_authorized_operations, acl_ops::ON_CLUSTER);
         let controller = self.reported_controller(cx, brokers.iter().map(|broker| broker.node_id));
         let response = MetadataResponse::default()
             .with_brokers(brokers)

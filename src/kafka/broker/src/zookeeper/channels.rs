@@ -117,7 +117,7 @@ impl<E> Channels<E> {
                 None => channel.connection = Some(cx.connect(&channel.host, channel.port)),
                 Some(connection) => {
                     let Some(Call { request, .. }) = channel.queue.front() else { continue };
-                    let version = zk::spoken(self.version, request.api_key()).unwrap_or_default();
+                    let version = zk::inter_broker_version(self.version, request.api_key()).unwrap_or_default();
                     let frame = zk::encode_request(version, channel.correlation_id, &self.client_id, request);
                     cx.send(connection, frame);
                 }
@@ -152,7 +152,7 @@ impl<E> Channel<E> {
         self.pending_since = None;
         let call = self.queue.pop_front()?;
         let api_key = call.request.api_key();
-        let version = zk::spoken(kafka, api_key).unwrap_or_default();
+        let version = zk::inter_broker_version(kafka, api_key).unwrap_or_default();
         match zk::decode_response(api_key, version, frame) {
             Ok((id, response)) if id == self.correlation_id => {
                 self.correlation_id = id.wrapping_add(1) & i32::MAX;

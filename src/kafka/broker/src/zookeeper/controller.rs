@@ -16,7 +16,7 @@ use crate::{BrokerConfig, node::Broker};
 use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_controller::{
     ControllerConfig, MetadataImage, MetadataRecord,
-    control::{greetings, orders},
+    control::{initial_requests, requests_for_records},
     controller::Controller,
     decision_of,
     record::{Config, Partition, Topic},
@@ -321,7 +321,8 @@ impl Broker {
                     let removed = [MetadataRecord::RemoveTopic { topic_id }];
                     let (before, mut after) = (controller.image().clone(), controller.image().as_ref().clone());
                     after.replay(after.offset(), &removed[0]);
-                    let requests = orders(&before, &after, (self.config.node_id, zk_controller.epoch), &removed);
+                    let requests =
+                        requests_for_records(&before, &after, (self.config.node_id, zk_controller.epoch), &removed);
                     queue_broker_requests(zk_controller, &self.config, &after, requests);
                     zk_controller.pending_deletions.insert(topic_id);
                     return true;
@@ -356,7 +357,7 @@ impl Broker {
             settings: self.config.settings.clone(),
         };
         let brokers: Vec<i32> = image.brokers().keys().copied().collect();
-        let requests = greetings(&image, (config.node_id, zk_controller.epoch), &brokers);
+        let requests = initial_requests(&image, (config.node_id, zk_controller.epoch), &brokers);
         queue_broker_requests(zk_controller, &self.config, &image, requests);
         zk_controller.stage = Stage::Ready(Box::new(Controller::new(&config, Arc::new(image), cx.now())));
     }
@@ -372,7 +373,7 @@ impl Broker {
         let Stage::Ready(controller) = &zk_controller.stage else { return };
         let (reason, records, reply) = match controller_request {
             ControllerRequest::Shutdown { broker, epoch } => match controller.check_broker_epoch(*broker, *epoch) {
-                Ok(()) => (Reason::Broker, controller.broker_stops(*broker), Reply::Remaining(*broker)),
+                Ok(()) => (Reason::Broker, controller.on_controlled_shutdown(*broker), Reply::Remaining(*broker)),
                 Err(error) => return self.reject_request(cx, requester, error.code),
             },
             ControllerRequest::Kafka(body) => {
@@ -398,7 +399,11 @@ impl Broker {
                 match result {
                     Ok(result) => {
                         let reason = if is_isr { Reason::Leader } else { Reason::Client };
-                        (reason, controller.with_moves(result.records), Reply::Kafka(Box::new(result.response)))
+                        (
+                            reason,
+                            controller.add_reassignment_epoch_bumps(result.records),
+                            Reply::Kafka(Box::new(result.response)),
+                        )
                     }
                     Err(error) => return self.reject_request(cx, requester, error.code),
                 }
@@ -455,7 +460,7 @@ impl Broker {
             controller.replay(cx.now(), zk_controller.offset, record);
         }
         let after = controller.image().clone();
-        let requests = orders(&before, &after, (self.config.node_id, zk_controller.epoch), &step.records);
+        let requests = requests_for_records(&before, &after, (self.config.node_id, zk_controller.epoch), &step.records);
         zk_controller.channels.retain_brokers(cx, |id| after.broker(id).is_some());
         // A returning broker must get all topics, so that it can remove those being deleted.
         let resets_deletions = |record: &MetadataRecord| {
@@ -665,9 +670,9 @@ fn queue_broker_requests(
     zk_controller: &mut ZkController,
     config: &BrokerConfig,
     image: &MetadataImage,
-    orders: ottla_controller::control::BrokerRequests,
+    requests: ottla_controller::control::BrokerRequests,
 ) {
-    for (broker, mut request) in orders {
+    for (broker, mut request) in requests {
         match &mut request {
             zk::Request::LeaderAndIsr(request) => {
                 request.topics.retain(|topic| !zk_controller.pending_deletions.contains(&topic.id))

@@ -8,12 +8,12 @@ use crate::{node::Broker, source::MetadataSource};
 use bytes::Bytes;
 use ottla_collections::StableSort;
 use ottla_controller::{
-    control::{heard_leaders, heard_metadata},
+    control::{leader_and_isr_records, update_metadata_records},
     znodes::{CONFIG_CHANGES, Entity, config_records},
 };
 use ottla_wire::{
     ErrorCode, WireError,
-    api::is_served_beside_zookeeper,
+    api::is_served_in_zk_mode,
     peek_api,
     zk::{
         self, IndexError, LeaderAndIsrRequest, LeaderAndIsrResponse, LeaderAndIsrTopicError, Response,
@@ -151,8 +151,8 @@ impl Broker {
             && let Some(updates) = zk_broker.next_update()
         {
             let records = match &updates {
-                MetadataChange::Leaders(request) => heard_leaders(&self.image, request),
-                MetadataChange::Metadata(request) => heard_metadata(&self.image, request),
+                MetadataChange::Leaders(request) => leader_and_isr_records(&self.image, request),
+                MetadataChange::Metadata(request) => update_metadata_records(&self.image, request),
                 MetadataChange::Settings { entity, read, .. } => {
                     let records = config_records(&self.image, entity, read.clone().flatten().as_deref());
                     zk_broker
@@ -173,7 +173,7 @@ impl Broker {
     pub(crate) fn control_request(&mut self, cx: &mut Context<'_>, connection: ConnectionId, frame: &Bytes) -> bool {
         let Some(zk_broker) = self.observer.zookeeper_mut() else { return false };
         let Some((api_key, version, _)) = peek_api(frame) else { return false };
-        if !zk::can_read(api_key, version) || !is_served_beside_zookeeper(zk_broker.version, api_key, version) {
+        if !zk::can_read(api_key, version) || !is_served_in_zk_mode(zk_broker.version, api_key, version) {
             return false;
         }
         let (version, correlation_id, request) = match zk::decode_request(frame) {

@@ -45,7 +45,7 @@ impl Plan {
 pub(super) fn next(controller: &Controller, cache: &ZnodeCache, new_id: impl FnOnce() -> Uuid) -> Option<Plan> {
     broker_failure(controller, cache)
         .or_else(|| broker_startup(controller, cache))
-        .or_else(|| Plan::from_records(Reason::SessionOver, controller.forget_the_absent()))
+        .or_else(|| Plan::from_records(Reason::SessionOver, controller.remove_unregistered_brokers()))
         .or_else(|| Plan::from_records(Reason::Broker, elections(controller, cache)))
         .or_else(|| deletion(controller, cache))
         .or_else(|| topic_creation(controller, cache, new_id))
@@ -59,7 +59,7 @@ fn broker_failure(controller: &Controller, cache: &ZnodeCache) -> Option<Plan> {
     let epoch =
         |id: i32| cache.child_nodes(BROKER_IDS).find(|(name, _)| name.parse() == Ok(id)).map(|(_, node)| node.1.czxid);
     let removed = controller.image().brokers().values().find(|broker| epoch(broker.id) != Some(broker.epoch))?;
-    Plan::from_records(Reason::SessionOver, controller.broker_went(removed.id))
+    Plan::from_records(Reason::SessionOver, controller.on_broker_failure(removed.id))
 }
 
 fn broker_startup(controller: &Controller, cache: &ZnodeCache) -> Option<Plan> {
@@ -68,7 +68,7 @@ fn broker_startup(controller: &Controller, cache: &ZnodeCache) -> Option<Plan> {
         Some(BrokerNode::from_json(data)?.registration(id, stat.czxid))
     };
     let broker = cache.child_nodes(BROKER_IDS).find_map(new)?;
-    Plan::from_records(Reason::Broker, controller.broker_came(broker))
+    Plan::from_records(Reason::Broker, controller.on_broker_startup(broker))
 }
 
 /// Deletes a topic that is marked for deletion once all its replicas are online and none is being reassigned
@@ -182,7 +182,7 @@ fn reassignment(controller: &Controller, cache: &ZnodeCache) -> Option<Plan> {
             request.topics.push(topic);
         }
     }
-    let records = controller.with_moves(controller.alter_reassignments(&request).records);
+    let records = controller.add_reassignment_epoch_bumps(controller.alter_reassignments(&request).records);
     let writes = vec![Write::Delete { path: REASSIGNMENT.to_owned() }];
     match records.is_empty() {
         true => is_done.then_some(Plan { reason: Reason::Client, records, writes }),

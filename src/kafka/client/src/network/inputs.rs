@@ -10,9 +10,9 @@ use ottla_collections::OrderedMap;
 use ottla_security::tls_record_size;
 use ottla_wire::java::hash_map_order;
 use ottla_wire::{
-    ApiKey, ErrorCode, RequestKind, ResponseKind, decode_response, encode_request, lift_response,
+    ApiKey, ErrorCode, RequestKind, ResponseKind, decode_response, encode_request,
     messages::{ApiVersionsRequest, ApiVersionsResponse, MetadataResponse},
-    str_bytes, throttle_time_ms,
+    str_bytes, throttle_time_ms, upgrade_response,
 };
 use ottla_world::{ConnectError, ConnectionId, Context, Input};
 use std::net::IpAddr;
@@ -155,7 +155,7 @@ impl NetworkClient {
                 if throttle_ms > 0 {
                     state.throttled_until = cx.now().plus_millis(throttle_ms);
                 }
-                lift_response(version, &mut response);
+                upgrade_response(version, &mut response);
                 self.sensors.record(Sensor::ThrottleTime, throttle_ms as f64);
                 self.sensors.record_response(node, request.sent, &response);
                 self.handle_response(cx, node, request, response);

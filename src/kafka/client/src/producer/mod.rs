@@ -279,7 +279,7 @@ impl Producer {
 
     /// Whether the producer ever switched to a leader with an older epoch. Kafka's client does this when a topic has dropped
     /// out of its cache and a broker returns stale metadata.
-    pub fn went_back(&self) -> bool {
+    pub fn has_used_stale_leader(&self) -> bool {
         self.network.metadata.epoch_regressed
     }
 

@@ -13,13 +13,14 @@ use ottla_wire::{
         ConfigKey, ConfigKind, ConfigType, GroupConfigKey, UpdateMode, broker_synonyms, client_metrics_configs,
         config_key_in, config_keys_in, group_configs, parse,
     },
+    invalid_topic_name_message,
     java::{order_by_hash, string_hash},
     messages::{
         DescribeConfigsRequest, DescribeConfigsResponse,
         describe_configs_request::DescribeConfigsResource,
         describe_configs_response::{DescribeConfigsResourceResult, DescribeConfigsResult, DescribeConfigsSynonym},
     },
-    str_bytes, topic_name_fault,
+    str_bytes,
 };
 use std::collections::BTreeMap;
 
@@ -116,8 +117,8 @@ impl DescribeContext<'_> {
     ) -> Result<Vec<DescribeConfigsResourceResult>, (ErrorCode, String)> {
         let reject = |text: &str| Err((ErrorCode::InvalidRequest, text.to_owned()));
         match ConfigResource::from_parts(r.resource_type, &r.resource_name) {
-            ConfigResource::Topic(name) if topic_name_fault(&name).is_some() => {
-                Err((ErrorCode::InvalidTopicException, topic_name_fault(&name).unwrap_or_default()))
+            ConfigResource::Topic(name) if invalid_topic_name_message(&name).is_some() => {
+                Err((ErrorCode::InvalidTopicException, invalid_topic_name_message(&name).unwrap_or_default()))
             }
             // Kafka returns only the error code, with no message.
             ConfigResource::Topic(name) if self.node.image.topic(&name).is_none() => {

@@ -79,7 +79,7 @@ impl Authorization {
     }
 
     /// Prepares decisions about a request, which nothing will report. Returns `None` if the table lacks the API.
-    pub fn unreported<'a>(&'a self, image: &'a MetadataImage, caller: &'a Caller) -> Option<Check<'a>> {
+    pub fn unreported_check<'a>(&'a self, image: &'a MetadataImage, caller: &'a Caller) -> Option<Check<'a>> {
         Some(Check {
             authorizer: &self.authorizer,
             server: self.server,
@@ -99,7 +99,7 @@ impl Authorization {
         caller: &Caller,
         decide: impl FnOnce(&mut Check<'_>) -> T,
     ) -> Option<T> {
-        let mut check = self.unreported(image, caller)?;
+        let mut check = self.unreported_check(image, caller)?;
         let result = decide(&mut check);
         for (denial, outcome) in check.denials {
             self.report(cx, denial, outcome);

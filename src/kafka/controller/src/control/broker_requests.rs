@@ -31,7 +31,7 @@ struct Sender<'a> {
 }
 
 /// The initial requests to `brokers`: a full UpdateMetadata, then LeaderAndIsr for each broker's replicas.
-pub fn greetings(image: &MetadataImage, (id, epoch): (i32, i32), brokers: &[i32]) -> BrokerRequests {
+pub fn initial_requests(image: &MetadataImage, (id, epoch): (i32, i32), brokers: &[i32]) -> BrokerRequests {
     let sender = Sender { image, id, epoch };
     let partition_keys = |is_affected: &dyn Fn(&PartitionState) -> bool| -> OrderedSet<TopicIdPartition> {
         let states =
@@ -51,7 +51,7 @@ pub fn greetings(image: &MetadataImage, (id, epoch): (i32, i32), brokers: &[i32]
 }
 
 /// The requests that propagate `records` to the brokers. `before` and `after` are the images before and after replaying them.
-pub fn orders(
+pub fn requests_for_records(
     before: &MetadataImage,
     after: &MetadataImage,
     sender: (i32, i32),
@@ -75,7 +75,7 @@ pub fn orders(
     }
     let (id, epoch) = sender;
     let sender = Sender { image: after, id, epoch };
-    let mut requests = greetings(after, (id, epoch), &registered);
+    let mut requests = initial_requests(after, (id, epoch), &registered);
     for broker in after.brokers().keys() {
         let (mut hosted, mut created, mut stopped) = (OrderedSet::new(), OrderedSet::new(), OrderedMap::new());
         for partition_key in &changed {

@@ -12,7 +12,7 @@ use ottla_wire::{
 use std::collections::BTreeSet;
 
 /// The records for an UpdateMetadata request, which lists all live brokers and the changed partitions.
-pub fn heard_metadata(image: &MetadataImage, request: &UpdateMetadataRequest) -> Vec<MetadataRecord> {
+pub fn update_metadata_records(image: &MetadataImage, request: &UpdateMetadataRequest) -> Vec<MetadataRecord> {
     let live: BTreeSet<i32> = request.live_brokers.iter().map(|broker| broker.id).collect();
     let removed = image.brokers().values().filter(|broker| !live.contains(&broker.id));
     let mut records: Vec<MetadataRecord> = removed
@@ -51,7 +51,7 @@ pub fn heard_metadata(image: &MetadataImage, request: &UpdateMetadataRequest) ->
 }
 
 /// The records for a LeaderAndIsr request, which has the state of this broker's partitions.
-pub fn heard_leaders(image: &MetadataImage, request: &LeaderAndIsrRequest) -> Vec<MetadataRecord> {
+pub fn leader_and_isr_records(image: &MetadataImage, request: &LeaderAndIsrRequest) -> Vec<MetadataRecord> {
     let mut records = Vec::new();
     for topic in &request.topics {
         records.extend(new_topic_records(image, &topic.name, topic.id));

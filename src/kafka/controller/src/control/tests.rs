@@ -84,7 +84,7 @@ fn requests_for(broker: i32, requests: &BrokerRequests) -> Vec<Request> {
 #[test]
 fn new_topic_requests_match_kafka() {
     let (before, records) = cluster();
-    let requests = orders(&before, &image_after(&before, &records), (1, 1), &records);
+    let requests = requests_for_records(&before, &image_after(&before, &records), (1, 1), &records);
     let Request::LeaderAndIsr(mut leaders) = decode_captured(LEADER_AND_ISR) else { panic!("not LeaderAndIsr") };
     // Kafka sends a Scala set, in hash order.
     leaders.live_leaders.sort_by_key(|leader| leader.broker_id);
@@ -96,8 +96,8 @@ fn new_topic_requests_match_kafka() {
 fn apply_requests(mut image: MetadataImage, broker: i32, requests: &BrokerRequests) -> MetadataImage {
     for request in requests_for(broker, requests) {
         let records = match &request {
-            Request::LeaderAndIsr(request) => heard_leaders(&image, request),
-            Request::UpdateMetadata(request) => heard_metadata(&image, request),
+            Request::LeaderAndIsr(request) => leader_and_isr_records(&image, request),
+            Request::UpdateMetadata(request) => update_metadata_records(&image, request),
             _ => Vec::new(),
         };
         image = image_after(&image, &records);
@@ -114,7 +114,7 @@ fn assert_same_metadata(actual: &MetadataImage, expected: &MetadataImage) {
 fn broker_image_converges_to_controller_image() {
     let (before, records) = cluster();
     let controller = image_after(&before, &records);
-    let broker_image = apply_requests(MetadataImage::default(), 3, &greetings(&controller, (1, 1), &[1, 2, 3]));
+    let broker_image = apply_requests(MetadataImage::default(), 3, &initial_requests(&controller, (1, 1), &[1, 2, 3]));
     assert_same_metadata(&broker_image, &controller);
 
     let unregistration = UnregisterBroker { broker_id: 2, broker_epoch: 0x3f };
@@ -135,7 +135,7 @@ fn broker_image_converges_to_controller_image() {
     let (mut controller, mut broker_image) = (controller, broker_image);
     for records in steps {
         let after = image_after(&controller, &records);
-        broker_image = apply_requests(broker_image, 3, &orders(&controller, &after, (1, 1), &records));
+        broker_image = apply_requests(broker_image, 3, &requests_for_records(&controller, &after, (1, 1), &records));
         assert_same_metadata(&broker_image, &after);
         controller = after;
     }
@@ -148,6 +148,6 @@ fn isr_shrink_sends_no_leader_and_isr() {
     let before = image_after(&before, &records);
     let change = PartitionChange { isr: Some(vec![1, 2]), ..PartitionChange::new(id(), 0) };
     let records = [MetadataRecord::PartitionChange(change)];
-    let requests = orders(&before, &image_after(&before, &records), (1, 1), &records);
+    let requests = requests_for_records(&before, &image_after(&before, &records), (1, 1), &records);
     assert!(requests.len() == 3 && requests.iter().all(|(_, request)| matches!(request, Request::UpdateMetadata(_))));
 }

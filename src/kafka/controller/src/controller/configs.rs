@@ -11,8 +11,8 @@ use crate::{names_secured_protocol, without_listener_prefix};
 use ottla_collections::OrderedMap;
 use ottla_security::dynamic_update_refusal;
 use ottla_wire::config::{
-    ClientMetricsError, ConfigKey, ConfigKind, ConfigType, absence_in, config_key, config_key_in, group_absence,
-    topic_config, validate_client_metrics, validate_topic_configs_in,
+    ClientMetricsError, ConfigKey, ConfigKind, ConfigType, config_key, config_key_in, topic_config,
+    unsupported_group_message, unsupported_message_in, validate_client_metrics, validate_topic_configs_in,
 };
 use ottla_wire::messages::alter_configs_request::AlterableConfig as AlterableLegacy;
 use ottla_wire::messages::alter_configs_response as legacy_response;
@@ -21,7 +21,7 @@ use ottla_wire::messages::incremental_alter_configs_response::AlterConfigsResour
 use ottla_wire::messages::{
     AlterConfigsRequest, AlterConfigsResponse, IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse,
 };
-use ottla_wire::{ErrorCode, StrBytes, java::hash_map_order, topic_name_fault};
+use ottla_wire::{ErrorCode, StrBytes, invalid_topic_name_message, java::hash_map_order};
 use std::collections::BTreeMap;
 
 /// The type and name of a config resource.
@@ -114,10 +114,10 @@ impl Controller {
             let value = value.as_deref().filter(|value| self.image.config(resource, name) != Some(*value))?;
             match resource {
                 ConfigResource::Broker(_) | ConfigResource::DefaultBroker => {
-                    absence_in(self.version, ConfigKind::Broker, name, value)
+                    unsupported_message_in(self.version, ConfigKind::Broker, name, value)
                         .or_else(|| changes_security(name, value).then(|| dynamic_update_refusal(name)))
                 }
-                ConfigResource::Other(GROUP, _) => group_absence(name, value),
+                ConfigResource::Other(GROUP, _) => unsupported_group_message(name, value),
                 _ => None,
             }
         };
@@ -244,7 +244,7 @@ impl Controller {
                     let message = "Default topic resources are not allowed.";
                     return Err(ApiError::new(ErrorCode::InvalidRequest, message));
                 }
-                if let Some(fault) = topic_name_fault(name) {
+                if let Some(fault) = invalid_topic_name_message(name) {
                     return Err(ApiError::new(ErrorCode::InvalidTopicException, fault));
                 }
                 // Stored keys that this version does not define must not block other changes.

@@ -14,7 +14,9 @@ use ottla_wire::java::hash_map_order;
 use ottla_wire::messages::create_topics_request::CreatableTopic;
 use ottla_wire::messages::create_topics_response::{CreatableTopicConfigs, CreatableTopicResult};
 use ottla_wire::messages::{CreateTopicsRequest, CreateTopicsResponse};
-use ottla_wire::{ErrorCode, TopicName, indexmap::IndexMap, str_bytes, topic_name_fault, topic_names_collide};
+use ottla_wire::{
+    ErrorCode, TopicName, indexmap::IndexMap, invalid_topic_name_message, str_bytes, topic_names_collide,
+};
 use std::collections::BTreeMap;
 use uuid::Uuid;
 
@@ -116,7 +118,7 @@ impl Controller {
     }
 
     fn check_new_name(&self, name: &str) -> Result<(), ApiError> {
-        if let Some(fault) = topic_name_fault(name) {
+        if let Some(fault) = invalid_topic_name_message(name) {
             return Err(ApiError::new(ErrorCode::InvalidTopicException, fault));
         }
         if self.image.topic(name).is_some() {

@@ -12,7 +12,7 @@ use uuid::Uuid;
 
 impl Controller {
     /// Registers a broker whose znode appeared, and retries elections for leaderless partitions (`onBrokerStartup`).
-    pub fn broker_came(&self, broker: RegisterBroker) -> Vec<MetadataRecord> {
+    pub fn on_broker_startup(&self, broker: RegisterBroker) -> Vec<MetadataRecord> {
         let broker_change = BrokerChange { add: Some(broker.broker_id), ..BrokerChange::default() };
         let mut records = vec![MetadataRecord::RegisterBroker(broker)];
         self.leader_and_isr_updates(&mut records, broker_change, |partition| !partition.has_leader());
@@ -20,7 +20,7 @@ impl Controller {
     }
 
     /// Unregisters a broker whose znode was deleted (`onBrokerFailure`).
-    pub fn broker_went(&self, id: i32) -> Vec<MetadataRecord> {
+    pub fn on_broker_failure(&self, id: i32) -> Vec<MetadataRecord> {
         let mut records = Vec::new();
         if let Some(broker) = self.image.broker(id) {
             self.unregister(id, broker.epoch, &mut records);
@@ -30,7 +30,7 @@ impl Controller {
 
     /// Moves leadership away from a stopping broker and removes it from ISRs (`doControlledShutdown`). After replay, the image
     /// shows the partitions that no other replica could take over.
-    pub fn broker_stops(&self, id: i32) -> Vec<MetadataRecord> {
+    pub fn on_controlled_shutdown(&self, id: i32) -> Vec<MetadataRecord> {
         let mut records = Vec::new();
         self.handle_controlled_shutdown(id, &mut records);
         self.bump_leader_epochs(records)
@@ -38,7 +38,7 @@ impl Controller {
 
     /// After a controller failover, removes unregistered brokers from leadership and ISRs (`ReplicaStateMachine.startup`). An
     /// ISR that would become empty is left unchanged.
-    pub fn forget_the_absent(&self) -> Vec<MetadataRecord> {
+    pub fn remove_unregistered_brokers(&self) -> Vec<MetadataRecord> {
         let is_registered = |id: &i32| self.image.broker(*id).is_some();
         let change = |topic: Uuid, index: i32, state: &PartitionState| {
             let leader = if is_registered(&state.leader) { state.leader } else { NO_LEADER };
@@ -82,7 +82,7 @@ impl Controller {
 
     /// Adds leader epoch bumps to reassignment records (`onPartitionReassignment`). Starting a reassignment bumps the epoch
     /// once. Removing replicas bumps it twice: for the leader and for the ISR shrink.
-    pub fn with_moves(&self, records: Vec<MetadataRecord>) -> Vec<MetadataRecord> {
+    pub fn add_reassignment_epoch_bumps(&self, records: Vec<MetadataRecord>) -> Vec<MetadataRecord> {
         let mut result = Vec::new();
         for record in records {
             let before = match &record {

@@ -17,8 +17,10 @@ const NOT_AUTHORIZED: &str = "org.apache.kafka.common.errors.ClusterAuthorizatio
 
 /// Whether a metadata fetch is allowed. If not, [`screen`] refuses and reports it.
 pub(super) fn allows_fetch(running: &Running, caller: &Caller) -> bool {
-    let check =
-        running.authorization.as_ref().and_then(|authorization| authorization.unreported(&running.committed, caller));
+    let check = running
+        .authorization
+        .as_ref()
+        .and_then(|authorization| authorization.unreported_check(&running.committed, caller));
     check.is_some_and(|mut check| check.is_super_user() || (running.has_caught_up() && check.allows_cluster()))
 }
 

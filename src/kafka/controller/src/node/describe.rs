@@ -6,7 +6,7 @@ use crate::quorum::Quorum;
 use crate::raft::Progress;
 use crate::rpc::METADATA_TOPIC;
 use ottla_collections::StableSort;
-use ottla_wire::api::{Role, advertised, advertised_beside_zookeeper, is_software_name};
+use ottla_wire::api::{Role, advertised, advertised_in_zk_mode, is_software_name};
 use ottla_wire::java::{order_by_hash, string_hash, unsized_hash_map_order};
 use ottla_wire::messages::api_versions_response::{ApiVersion, FinalizedFeatureKey, SupportedFeatureKey};
 use ottla_wire::messages::describe_cluster_response::DescribeClusterBroker;
@@ -63,14 +63,11 @@ pub fn api_versions(
 }
 
 /// Builds the ApiVersions response of a ZooKeeper-mode broker, which has no features.
-pub fn api_versions_beside_zookeeper(
-    kafka: KafkaVersion,
-    request: Option<(i16, &ApiVersionsRequest)>,
-) -> ApiVersionsResponse {
+pub fn zk_mode_api_versions(kafka: KafkaVersion, request: Option<(i16, &ApiVersionsRequest)>) -> ApiVersionsResponse {
     let api = |(key, min, max)| ApiVersion::default().with_api_key(key).with_min_version(min).with_max_version(max);
     let is_api_versions = |key: i16| key == ApiKey::ApiVersions as i16;
     let keys =
-        advertised_beside_zookeeper(kafka).filter(|row| request.is_some() || is_api_versions(row.0)).map(api).collect();
+        advertised_in_zk_mode(kafka).filter(|row| request.is_some() || is_api_versions(row.0)).map(api).collect();
     let has_valid_software = |request: &ApiVersionsRequest| {
         is_software_name(&request.client_software_name) && is_software_name(&request.client_software_version)
     };
@@ -191,7 +188,8 @@ pub(super) fn describe_cluster(
     if let Some(error_response) = wrong_endpoint(Role::Controller, version, request) {
         return error_response;
     }
-    let operations = acl_ops::if_asked(request.include_cluster_authorized_operations, acl_ops::ON_CLUSTER);
+    let operations =
+        acl_ops::operations_if_requested(request.include_cluster_authorized_operations, acl_ops::ON_CLUSTER);
     let response = DescribeClusterResponse::default()
         .with_endpoint_type(2)
         .with_error_message(None)

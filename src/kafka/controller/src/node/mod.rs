@@ -16,7 +16,7 @@ mod view;
 #[cfg(test)]
 mod tests;
 
-pub use describe::{api_versions, api_versions_beside_zookeeper, wrong_endpoint};
+pub use describe::{api_versions, wrong_endpoint, zk_mode_api_versions};
 pub use errors::error_response;
 pub use facts::of_records as decision_of;
 

@@ -202,7 +202,7 @@ impl Quorum {
         self.poll_peers(cx);
         self.poll_delayed_fetches(cx);
         let id = self.config.raft.node_id;
-        self.raft.take_notes().into_iter().for_each(|fact| cx.note(Fact::Quorum(id, fact)));
+        self.raft.take_facts().into_iter().for_each(|fact| cx.note(Fact::Quorum(id, fact)));
     }
 
     /// Appends the LeaderChange control batch that starts a new leader's epoch.

@@ -201,7 +201,7 @@ impl Raft {
     }
 
     /// Drains the facts recorded since the last call.
-    pub fn take_notes(&mut self) -> Vec<QuorumFact> {
+    pub fn take_facts(&mut self) -> Vec<QuorumFact> {
         std::mem::take(&mut self.notes)
     }
 

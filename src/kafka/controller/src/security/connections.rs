@@ -125,7 +125,7 @@ impl SecureConnections {
 
     /// Passes an input to the server, and tracks the connections that it opens and closes.
     fn deliver(&mut self, cx: &mut Context<'_>, input: Input, server: &mut dyn SecuredServer) {
-        for output in cx.apart(|cx| server.deliver(cx, input)) {
+        for output in cx.capture_outputs(|cx| server.deliver(cx, input)) {
             match &output {
                 Output::Connect { connection, host, port } => {
                     self.states.insert(*connection, self.connect(host, *port, server.image()));
@@ -286,7 +286,7 @@ fn receive(
     };
     let state = ServerState { api_versions: &api_versions, scram_credential: &scram_credential };
     let mut progress = ServerProgress::Pending;
-    for output in cx.apart(|cx| progress = channel.receive(cx, frame, state)) {
+    for output in cx.capture_outputs(|cx| progress = channel.receive(cx, frame, state)) {
         if let Output::Note { note } = &output
             && let Some(LoginEvent { refusal: Some(refusal), .. }) = note.fact()
         {

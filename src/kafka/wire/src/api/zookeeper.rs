@@ -1,7 +1,7 @@
 //! The API versions of ZooKeeper-mode brokers, as advertised by real Kafka 2.8 and 3.9 brokers.
 
 use super::codec_versions;
-use crate::{KafkaVersion, frame::is_early, zk};
+use crate::{KafkaVersion, frame::is_legacy_version, zk};
 use kafka_protocol::messages::ApiKey;
 
 /// Each API key with its maximum version in 2.8 and 3.9, or -1 if it is unsupported. The minimum version is always 0.
@@ -73,7 +73,7 @@ const MAX_VERSIONS: &[(i16, i16, i16)] = &[
 
 /// The entries of a ZooKeeper-mode broker's ApiVersions response (API key, minimum version, maximum version), sorted by key.
 /// Empty for a Kafka version without ZooKeeper.
-pub fn advertised_beside_zookeeper(version: KafkaVersion) -> impl Iterator<Item = (i16, i16, i16)> {
+pub fn advertised_in_zk_mode(version: KafkaVersion) -> impl Iterator<Item = (i16, i16, i16)> {
     let to_entry = move |&(api_key, in_2_8, in_3_9): &(i16, i16, i16)| match version {
         KafkaVersion::V2_8 => (api_key, 0, in_2_8),
         KafkaVersion::V3_9 => (api_key, 0, in_3_9),
@@ -84,14 +84,14 @@ pub fn advertised_beside_zookeeper(version: KafkaVersion) -> impl Iterator<Item 
 
 /// Whether a ZooKeeper-mode broker handles this API version: it must be both advertised and decodable. AlterPartition v1 cannot
 /// be decoded, but only brokers of other Kafka versions send it.
-pub fn is_served_beside_zookeeper(version: KafkaVersion, api_key: i16, api_version: i16) -> bool {
+pub fn is_served_in_zk_mode(version: KafkaVersion, api_key: i16, api_version: i16) -> bool {
     let is_advertised = |(key, min, max)| key == api_key && (min..=max).contains(&api_version);
     let is_decodable = ApiKey::try_from(api_key).is_ok_and(|key| {
         let (min, max) = codec_versions(key);
         (min..=max).contains(&api_version)
     });
-    advertised_beside_zookeeper(version).any(is_advertised)
-        && (is_decodable || is_early(api_key, api_version) || zk::can_read(api_key, api_version))
+    advertised_in_zk_mode(version).any(is_advertised)
+        && (is_decodable || is_legacy_version(api_key, api_version) || zk::can_read(api_key, api_version))
 }
 
 #[cfg(test)]
@@ -100,7 +100,7 @@ mod tests {
 
     #[test]
     fn api_ranges_depend_on_the_kafka_version() {
-        let advertised = |version| advertised_beside_zookeeper(version).collect::<Vec<_>>();
+        let advertised = |version| advertised_in_zk_mode(version).collect::<Vec<_>>();
         assert!(advertised(KafkaVersion::V2_8).is_sorted() && advertised(KafkaVersion::V3_9).is_sorted());
         assert_eq!(advertised(KafkaVersion::V2_8).len(), 56);
         assert_eq!(advertised(KafkaVersion::V4_3), []);
@@ -114,7 +114,7 @@ mod tests {
             (KafkaVersion::V3_9, 56, 1, false),
             (KafkaVersion::V2_8, 55, 0, false),
         ] {
-            assert_eq!(is_served_beside_zookeeper(version, api_key, api_version), served, "{api_key} v{api_version}");
+            assert_eq!(is_served_in_zk_mode(version, api_key, api_version), served, "{api_key} v{api_version}");
         }
     }
 }

@@ -180,7 +180,7 @@ const BUCKET_ORDER: [&str; 7] = [
 ];
 
 /// The sort key for a topic config in the output of a version's tools.
-pub fn described_place(version: KafkaVersion, name: &str) -> (u32, usize) {
+pub fn describe_sort_key(version: KafkaVersion, name: &str) -> (u32, usize) {
     let position_in = |names: &[&str]| names.iter().position(|other| *other == name).unwrap_or(usize::MAX);
     if version == KafkaVersion::V4_3 {
         return (0, position_in(DESCRIBE_ORDER));

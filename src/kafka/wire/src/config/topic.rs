@@ -5,8 +5,8 @@
 use std::collections::BTreeMap;
 
 use super::{
-    ConfigError, ConfigKey, ConfigKind, ConfigType, Synonym, Validator, absence_in, config_key_in, config_keys_in,
-    parse_valid,
+    ConfigError, ConfigKey, ConfigKind, ConfigType, Synonym, Validator, config_key_in, config_keys_in, parse_valid,
+    unsupported_message_in,
 };
 use crate::KafkaVersion;
 use ConfigType::{Boolean, Double, Int, List, Long, String as Text};
@@ -175,7 +175,7 @@ pub fn validate_topic_configs_in(version: KafkaVersion, configs: &BTreeMap<Strin
     for key in config_keys_in(version, ConfigKind::Topic) {
         if let Some(value) = configs.get(key.name) {
             parse_valid(key, value)?;
-            if let Some(message) = absence_in(version, ConfigKind::Topic, key.name, value) {
+            if let Some(message) = unsupported_message_in(version, ConfigKind::Topic, key.name, value) {
                 return Err(ConfigError::Conflict { message });
             }
         }

@@ -112,12 +112,12 @@ fn rejection_message(features: &[UnsupportedFeature], key: &ConfigKey, value: &s
 }
 
 /// Returns an error message if the config requires an unsupported feature.
-pub fn absence(kind: ConfigKind, name: &str, value: &str) -> Option<String> {
-    absence_in(KafkaVersion::V4_3, kind, name, value)
+pub fn unsupported_message(kind: ConfigKind, name: &str, value: &str) -> Option<String> {
+    unsupported_message_in(KafkaVersion::V4_3, kind, name, value)
 }
 
-/// Like [`absence`], for a given Kafka version.
-pub fn absence_in(version: KafkaVersion, kind: ConfigKind, name: &str, value: &str) -> Option<String> {
+/// Like [`unsupported_message`], for a given Kafka version.
+pub fn unsupported_message_in(version: KafkaVersion, kind: ConfigKind, name: &str, value: &str) -> Option<String> {
     // Accept values that are equivalent to the default. The message format has not changed since 0.11.
     let starts_with_any = |prefixes: &[&str]| prefixes.iter().any(|prefix| value.trim().starts_with(prefix));
     if (FORMAT_VERSION_CONFIGS.contains(&name) && starts_with_any(&["0.11", "1.", "2.", "3."]))
@@ -142,19 +142,22 @@ pub fn absence_in(version: KafkaVersion, kind: ConfigKind, name: &str, value: &s
     error_for(versioned.or(current)?).and(error_for(current.or(versioned)?))
 }
 
-/// Like [`absence`], for a group config.
-pub fn group_absence(name: &str, value: &str) -> Option<String> {
+/// Like [`unsupported_message`], for a group config.
+pub fn unsupported_group_message(name: &str, value: &str) -> Option<String> {
     rejection_message(GROUP, &group_config(name)?.key, value)
 }
 
 /// The error messages for a server's unsupported configs, in order of name.
-pub fn server_absences(configs: &BTreeMap<String, String>) -> impl Iterator<Item = String> {
-    server_absences_in(KafkaVersion::V4_3, configs)
+pub fn unsupported_server_messages(configs: &BTreeMap<String, String>) -> impl Iterator<Item = String> {
+    unsupported_server_messages_in(KafkaVersion::V4_3, configs)
 }
 
-/// Like [`server_absences`], for a given Kafka version.
-pub fn server_absences_in(version: KafkaVersion, configs: &BTreeMap<String, String>) -> impl Iterator<Item = String> {
-    configs.iter().filter_map(move |(name, value)| absence_in(version, ConfigKind::Broker, name, value))
+/// Like [`unsupported_server_messages`], for a given Kafka version.
+pub fn unsupported_server_messages_in(
+    version: KafkaVersion,
+    configs: &BTreeMap<String, String>,
+) -> impl Iterator<Item = String> {
+    configs.iter().filter_map(move |(name, value)| unsupported_message_in(version, ConfigKind::Broker, name, value))
 }
 
 #[cfg(test)]
@@ -167,7 +170,7 @@ mod tests {
         use ConfigKind::{Admin, Broker, Consumer, Producer};
         for kind in [Broker, Producer, Consumer, Admin] {
             for key in config_keys(kind) {
-                assert_eq!(absence(kind, key.name, key.default.unwrap_or_default()), None, "{}", key.name);
+                assert_eq!(unsupported_message(kind, key.name, key.default.unwrap_or_default()), None, "{}", key.name);
             }
         }
         let config_names = |kinds: &[ConfigKind]| -> Vec<&str> {
@@ -186,7 +189,8 @@ mod tests {
 
     #[test]
     fn error_messages() {
-        let message_of = |name: &str, value: &str| absence(ConfigKind::Broker, name, value).unwrap_or_default();
+        let message_of =
+            |name: &str, value: &str| unsupported_message(ConfigKind::Broker, name, value).unwrap_or_default();
         assert_eq!(
             message_of("sasl.kerberos.service.name", "kafka"),
             "[ottla] sasl.kerberos.service.name: Kerberos (GSSAPI) is not supported. Remove this setting, and use PLAIN or SCRAM."
@@ -197,6 +201,6 @@ mod tests {
             message_of("remote.log.storage.system.enable", "TRUE").contains("Tiered")
                 && message_of("num.partitions", "3").is_empty()
         );
-        assert_eq!(group_absence("streams.num.standby.replicas", "1"), None);
+        assert_eq!(unsupported_group_message("streams.num.standby.replicas", "1"), None);
     }
 }

@@ -21,16 +21,19 @@ pub mod zk;
 
 pub use error::WireError;
 pub use fit::fit_response;
-pub use legacy::is_early;
+pub use legacy::is_legacy_version;
 #[cfg(test)]
 pub(crate) use list::with_every_api;
-pub use older::{fit_request, lift_response};
+pub use older::{fit_request, upgrade_response};
 pub(crate) use request::variant_name;
 pub use request::{Request, codec_versions, decode_request, encode_message, encode_request, peek_api, request_api_key};
 pub use response::{decode_response, encode_response, encode_response_message, peek_correlation_id, response_api_key};
 pub use splitter::{FrameSplitter, MAX_FRAME_BYTES, length_prefixed};
 pub use streams::{STREAMS_APIS, refuse_streams};
 pub use throttle::throttle_time_ms;
+
+#[allow(deprecated)]
+pub use crate::compat::{is_early, lift_response};
 
 #[cfg(test)]
 pub(crate) mod samples;

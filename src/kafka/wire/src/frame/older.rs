@@ -39,7 +39,7 @@ pub fn fit_request(version: i16, body: &mut RequestKind) {
 
 /// Converts an older response to the newest format. The key or group ID is left empty, because older responses do not include
 /// it.
-pub fn lift_response(version: i16, body: &mut ResponseKind) {
+pub fn upgrade_response(version: i16, body: &mut ResponseKind) {
     match body {
         ResponseKind::FindCoordinator(body) if version < BATCHED_KEYS_VERSION => {
             let coordinator = Coordinator::default()
@@ -113,7 +113,7 @@ mod tests {
         let response = FindCoordinatorResponse::default().with_node_id(BrokerId(2)).with_host(str_bytes("localhost"));
         let frame = encode_response(3, 1, &response.into()).unwrap();
         let (_, mut body) = decode_response(ApiKey::FindCoordinator, 3, &frame).unwrap();
-        lift_response(3, &mut body);
+        upgrade_response(3, &mut body);
         let ResponseKind::FindCoordinator(decoded) = body else { panic!("unexpected API") };
         assert_eq!(decoded.coordinators[0].node_id, BrokerId(2));
 
@@ -121,7 +121,7 @@ mod tests {
         let topic = OffsetFetchResponseTopic::default().with_partitions(vec![partition]);
         let frame = encode_response(7, 1, &OffsetFetchResponse::default().with_topics(vec![topic]).into()).unwrap();
         let (_, mut body) = decode_response(ApiKey::OffsetFetch, 7, &frame).unwrap();
-        lift_response(7, &mut body);
+        upgrade_response(7, &mut body);
         let ResponseKind::OffsetFetch(decoded) = body else { panic!("unexpected API") };
         assert_eq!(decoded.groups[0].topics[0].partitions[0].committed_offset, 5);
     }

@@ -20,7 +20,7 @@ const MESSAGES: &[(&str, &str)] = &[
 ];
 
 /// Translates a `regex` crate error to RE2/J's message. Only the last line is matched, because earlier lines quote the pattern.
-pub fn regex_complaint(message: &str) -> &'static str {
+pub fn regex_error_message(message: &str) -> &'static str {
     let text = message.lines().last().unwrap_or_default();
     MESSAGES
         .iter()

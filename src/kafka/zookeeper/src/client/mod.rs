@@ -2,7 +2,7 @@
 //! order and restores its watches after reconnecting.
 //!
 //! When a connection drops, in-flight requests fail with `ConnectionLoss` and are not retried, because they may have been
-//! applied. Unsent requests wait for the next connection, unless the session was built with [`Session::impatient`].
+//! applied. Unsent requests wait for the next connection, unless the session was built with [`Session::with_fail_fast`].
 
 mod address;
 mod link;
@@ -116,7 +116,7 @@ impl Session {
 
     /// Makes queued requests fail when a connection or connection attempt fails, as in ZooKeeper's Java client.
     #[must_use]
-    pub fn impatient(self) -> Session {
+    pub fn with_fail_fast(self) -> Session {
         Session { fails_fast: true, ..self }
     }
 

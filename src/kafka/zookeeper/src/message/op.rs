@@ -119,7 +119,7 @@ impl Op {
     }
 
     /// Whether the operation was added after ZooKeeper 3.5.
-    pub const fn is_later(self) -> bool {
+    pub const fn is_newer_than_3_5(self) -> bool {
         matches!(
             self,
             Op::MultiRead | Op::GetEphemerals | Op::CountDescendants | Op::SetWatches2 | Op::AddWatch | Op::WhoAmI

@@ -35,7 +35,7 @@ impl Running {
         let mut reader = Reader::new(frame);
         let (Ok(xid), Ok(code)) = (reader.int(), reader.int()) else { return self.close_client(cx, Some(connection)) };
         let is_supported =
-            |op: &Op| *op != Op::CreateSession && (self.config.release >= Release::V3_8 || !op.is_later());
+            |op: &Op| *op != Op::CreateSession && (self.config.release >= Release::V3_8 || !op.is_newer_than_3_5());
         let Some(op) = Op::from_code(code).filter(is_supported) else {
             let error = ReplyHeader { xid, zxid: -1, err: ZkError::Unimplemented.code() };
             self.send(cx, connection, Writer::record(&error));

@@ -5,7 +5,7 @@ use crate::messages::msg;
 use bytes::Bytes;
 use ottla_command::{
     devices::sink_of,
-    files::{has_place, is_directory},
+    files::{is_directory, parent_exists},
 };
 use ottla_world::{Context, Fd, Sink};
 
@@ -52,7 +52,7 @@ impl Destination {
         let disk = cx.disk();
         let written = match std::mem::replace(&mut self.is_open, true) {
             _ if is_directory(disk, &name) => Err("Is a directory".to_owned()),
-            _ if !has_place(disk, &self.cwd, &name) => Err("No such file or directory".to_owned()),
+            _ if !parent_exists(disk, &self.cwd, &name) => Err("No such file or directory".to_owned()),
             true => disk.append(&name, &data).map_err(|error| error.to_string()),
             false => disk.replace(&name, &data).map_err(|error| error.to_string()),
         };

@@ -50,7 +50,7 @@ impl World {
     }
 
     /// Grants part of the reserve to a host that is almost out of space, so that a program can start there and free space.
-    pub fn grant_room(&mut self, host: HostId) {
+    pub fn grant_reserve_space(&mut self, host: HostId) {
         if let Some(allowance) =
             self.hosts[host.0 as usize].disk.allowance_mut().filter(|allowance| allowance.left < LOW_BYTES)
         {

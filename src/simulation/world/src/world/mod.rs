@@ -326,7 +326,7 @@ impl World {
     }
 
     /// Takes the pending requests from [`crate::Context::ask_host`]. Respond to each with [`World::answer`].
-    pub fn take_questions(&mut self) -> Vec<(Pid, Vec<String>)> {
+    pub fn take_host_requests(&mut self) -> Vec<(Pid, Vec<String>)> {
         std::mem::take(&mut self.host_requests)
     }
 

@@ -93,7 +93,7 @@ impl World {
     }
 
     /// Replaces a process's program and keeps its streams, in response to [`Context::ask_host`].
-    pub fn go_on_as(&mut self, pid: Pid, process: Box<dyn Process>, command: String, delay_us: u64) {
+    pub fn replace_program(&mut self, pid: Pid, process: Box<dyn Process>, command: String, delay_us: u64) {
         let Some(stdio) = self.slots.get(&pid).map(|slot| slot.stdio.clone()) else { return };
         self.exec(pid, process, [stdio.stdout, stdio.stderr], command, false, delay_us);
     }

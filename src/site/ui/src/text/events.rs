@@ -29,7 +29,7 @@ pub fn describe_event(event: &EventLine, events: &[EventLine], internal: bool) -
         EventKind::Started => msg!(event_started, node),
         EventKind::Ended { code: Some(0 | 143) } => msg!(event_stopped, node),
         EventKind::Ended { code: Some(1) } => msg!(event_failed, node),
-        EventKind::Fault(fault) if fault.what.is_of_link() => link_fault(fault, events_at(events, event.at_us))?,
+        EventKind::Fault(fault) if fault.what.is_link_fault() => link_fault(fault, events_at(events, event.at_us))?,
         EventKind::Fault(fault) => host_fault(fault)?,
         EventKind::FollowerLate { topic, follower, behind_ms, .. } if shown(topic) => {
             msg!(event_follower_lagging, follower, topic, duration = duration(*behind_ms))

@@ -50,7 +50,7 @@ pub fn acks(acks: i16) -> String {
 }
 
 /// What a producer with this `acks` setting waits for.
-pub fn acks_about(acks: i16) -> &'static str {
+pub fn acks_description(acks: i16) -> &'static str {
     match acks {
         0 => msg!(diagram_acks_none),
         1 => msg!(diagram_acks_leader),

@@ -281,7 +281,7 @@ fn fault_kind(fault: &Fault) -> (Kind, String) {
         FaultKind::LinkHealed { .. }
         | FaultKind::LinkSlowed { ms: 0, .. }
         | FaultKind::LinkLoses { percent: 0, .. } => Kind::LinkHealed,
-        what if what.is_of_link() => Kind::LinkFault,
+        what if what.is_link_fault() => Kind::LinkFault,
         FaultKind::Resumed
         | FaultKind::PowerBack
         | FaultKind::DiskWell

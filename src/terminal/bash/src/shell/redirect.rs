@@ -13,7 +13,7 @@ use crate::{
 };
 use ottla_command::{
     devices::{is_stdin, sink_of},
-    files::{Files, has_place, is_directory, resolve},
+    files::{Files, is_directory, parent_exists, resolve},
 };
 use ottla_world::{Context, Sink};
 
@@ -261,7 +261,7 @@ impl Shell {
         if let Some(reason) = Files::new(cx).write_error(&path) {
             return error(reason);
         }
-        if name.is_empty() || !has_place(cx.disk(), &self.cwd, &path) {
+        if name.is_empty() || !parent_exists(cx.disk(), &self.cwd, &path) {
             return error("No such file or directory");
         }
         let opened = match append {

@@ -5,7 +5,7 @@ use super::{
     filter::{Failure, Filter, Parsed},
     io::Io,
 };
-use ottla_command::{devices::sink_of, files::has_place};
+use ottla_command::{devices::sink_of, files::parent_exists};
 use ottla_world::{Fd, Sink};
 
 /// The options and state of `cat`.
@@ -124,7 +124,7 @@ impl Tee {
                 return true;
             };
             let disk = io.cx.disk();
-            let written = match (has_place(disk, &self.cwd, path), truncate) {
+            let written = match (parent_exists(disk, &self.cwd, path), truncate) {
                 (false, _) => Err("No such file or directory".to_owned()),
                 (true, true) => disk.replace(path, data).map_err(|error| error.to_string()),
                 (true, false) => disk.append(path, data).map_err(|error| error.to_string()),

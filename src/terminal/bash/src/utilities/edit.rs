@@ -4,7 +4,7 @@
 use super::{io::Io, new_program};
 use bytes::Bytes;
 use ottla_command::{
-    files::{Files, has_place, resolve},
+    files::{Files, parent_exists, resolve},
     program::{Invocation, Program},
 };
 use ottla_world::{Context, Input, Pid, Process, Sink, Time, World};
@@ -47,7 +47,7 @@ impl Edit {
         if files.is_foreign(self.path.split('/').next().unwrap_or_default()) {
             return Err(format!("{file}: Permission denied"));
         }
-        if !has_place(cx.own_disk(), &self.invocation.cwd, &self.path) {
+        if !parent_exists(cx.own_disk(), &self.invocation.cwd, &self.path) {
             return Err(format!(
                 "Directory '{}' does not exist",
                 file.rsplit_once('/').map_or(".", |(parent, _)| parent)

@@ -7,7 +7,7 @@ use super::{
 };
 use ottla_command::{
     calendar::DateTime,
-    files::{Files, has_place, make_directory, resolve},
+    files::{Files, make_directory, parent_exists, resolve},
     program::Invocation,
 };
 
@@ -49,7 +49,7 @@ pub fn mktemp(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         }
     };
     let what = if args.has('d') { "directory" } else { "file" };
-    if !has_place(io.cx.disk(), &invocation.cwd, &path) {
+    if !parent_exists(io.cx.disk(), &invocation.cwd, &path) {
         if !args.has('q') {
             io.error(format!("failed to create {what} via template {}: {MISSING}", marked(template)));
         }
@@ -84,7 +84,7 @@ pub fn truncate(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
     let mut code = 0;
     for name in &args.operands {
         let path = resolve(&invocation.cwd, name);
-        let is_parent_missing = !has_place(io.cx.disk(), &invocation.cwd, &path);
+        let is_parent_missing = !parent_exists(io.cx.disk(), &invocation.cwd, &path);
         let is_directory = Files::new(io.cx).is_directory(&path).then_some("Is a directory");
         if let Some(reason) =
             is_directory.or(Files::new(io.cx).write_error(&path)).or(is_parent_missing.then_some(MISSING))

@@ -7,7 +7,7 @@ use super::{
 };
 use crate::messages::msg;
 use ottla_command::{
-    files::{Files, PLAIN_MODE, has_place, is_directory, keep_parent, make_directory, resolve, set_mode},
+    files::{Files, PLAIN_MODE, is_directory, keep_parent, make_directory, parent_exists, resolve, set_mode},
     program::Invocation,
 };
 
@@ -126,7 +126,7 @@ fn plan(io: &mut Io<'_, '_>, invocation: &Invocation, operands: &[String]) -> Op
         io.error(format!("target '{to}': {}", if sources.len() > 1 { MISSING } else { "Not a directory" }));
         return None;
     }
-    if !into && !has_place(io.cx.disk(), &invocation.cwd, &target) {
+    if !into && !parent_exists(io.cx.disk(), &invocation.cwd, &target) {
         io.error(match tool {
             "cp" => format!("cannot create regular file '{to}': {MISSING}"),
             _ => format!("cannot move '{}' to '{to}': {MISSING}", sources[0]),
@@ -283,7 +283,7 @@ pub fn touch(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         if exists || args.has('c') {
             continue;
         }
-        let is_parent_missing = !has_place(io.cx.disk(), &invocation.cwd, &path);
+        let is_parent_missing = !parent_exists(io.cx.disk(), &invocation.cwd, &path);
         if let Some(reason) = Files::new(io.cx).write_error(&path).or(is_parent_missing.then_some(MISSING)) {
             io.error(format!("cannot touch '{name}': {reason}"));
             code = 1;

@@ -2,7 +2,7 @@
 
 use super::{args::try_help, io::Io, one_shot::args, split};
 use ottla_command::{
-    files::{Files, has_place, resolve},
+    files::{Files, parent_exists, resolve},
     program::Invocation,
 };
 use ottla_world::{Context, DiskError};
@@ -44,7 +44,7 @@ pub fn fallocate(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
 fn allocate(cx: &mut Context<'_>, cwd: &str, name: &str, len: u64) -> Result<(), String> {
     let (files, path) = (Files::new(cx), resolve(cwd, name));
     let is_directory = files.is_directory(&path).then_some("Is a directory");
-    let parent_error = (!has_place(cx.own_disk(), cwd, &path)).then_some("No such file or directory");
+    let parent_error = (!parent_exists(cx.own_disk(), cwd, &path)).then_some("No such file or directory");
     if let Some(reason) = is_directory.or(files.write_error(&path)).or(parent_error) {
         return Err(format!("cannot open {name}: {reason}"));
     }

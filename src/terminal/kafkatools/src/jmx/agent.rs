@@ -32,7 +32,7 @@ pub fn refuse_port(world: &mut World, pid: Pid) {
     let Some((invocation, port)) = setting(world, pid) else { return };
     let (mut invocation, port) = (invocation.clone(), port.to_owned());
     invocation.env.variables.remove("JMX_PORT");
-    world.go_on_as(pid, java_process(FailedAgent { port }, &invocation), invocation.command_line(), STARTUP_US);
+    world.replace_program(pid, java_process(FailedAgent { port }, &invocation), invocation.command_line(), STARTUP_US);
 }
 
 #[derive(Clone, Debug)]

@@ -70,7 +70,7 @@ impl Clients {
             ..ProducerHistory::default()
         });
         history.sent = process.sent();
-        history.used_stale_leader = process.went_back();
+        history.used_stale_leader = process.has_used_stale_leader();
         if process.failed().len() > history.failed.len() {
             history.failed.extend_from_slice(&process.failed()[history.failed.len()..]);
         }

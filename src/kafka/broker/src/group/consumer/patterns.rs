@@ -30,7 +30,7 @@ pub(super) enum PatternChange {
 fn compile(pattern: &str) -> Result<Regex, RequestError> {
     let anchored = Regex::new(pattern).and_then(|_| Regex::new(&format!("^(?:{pattern})$")));
     anchored.map_err(|error| {
-        let reason = java::regex_complaint(&error.to_string());
+        let reason = java::regex_error_message(&error.to_string());
         let text = format!("SubscribedTopicRegex `{pattern}` is not a valid regular expression: {reason}.");
         RequestError::new(ErrorCode::InvalidRegularExpression, text)
     })

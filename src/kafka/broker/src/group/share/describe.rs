@@ -31,7 +31,8 @@ impl GroupCoordinator {
             let (error, text) = match self.group(id) {
                 _ if id.is_empty() => (ErrorCode::InvalidGroupId, None),
                 Ok((_, Group::Share(group))) => {
-                    let operations = acl_ops::if_asked(r.include_authorized_operations, acl_ops::ON_GROUP);
+                    let operations =
+                        acl_ops::operations_if_requested(r.include_authorized_operations, acl_ops::ON_GROUP);
                     return group.to_described_group(ctx.topics).with_authorized_operations(operations);
                 }
                 Ok(_) => (ErrorCode::GroupIdNotFound, Some(format!("Group {} is not a share group.", &**id))),

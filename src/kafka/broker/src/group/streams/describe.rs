@@ -26,7 +26,7 @@ impl GroupCoordinator {
         r: &StreamsGroupDescribeRequest,
         topics: &dyn TopicLookup,
     ) -> Vec<DescribedGroup> {
-        let operations = acl_ops::if_asked(r.include_authorized_operations, acl_ops::ON_GROUP);
+        let operations = acl_ops::operations_if_requested(r.include_authorized_operations, acl_ops::ON_GROUP);
         let entry = |id: &str| {
             let not_found = |text| DescribedGroup::error(id, ErrorCode::GroupIdNotFound, Some(text));
             match self.group(id) {

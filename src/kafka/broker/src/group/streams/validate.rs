@@ -7,9 +7,8 @@ use crate::{
 };
 use ottla_collections::OrderedSet;
 use ottla_wire::{
-    ErrorCode,
+    ErrorCode, invalid_topic_name_message,
     streams::{StreamsGroupHeartbeatRequest as Request, Subtopology, Topology},
-    topic_name_fault,
 };
 
 /// The maximum number of sub-topologies. Deriving partition counts can take one pass over the topology for each.
@@ -37,7 +36,7 @@ fn topic_name_error(topology: &Topology) -> Option<String> {
     if let Some(names) = matching(is_internal) {
         return Some(format!("Use of Kafka internal topics {names} in a Kafka Streams topology is prohibited."));
     }
-    matching(|name| topic_name_fault(name).is_some())
+    matching(|name| invalid_topic_name_message(name).is_some())
         .map(|names| format!("Topic names {names} are not valid topic names."))
 }
 

@@ -9,7 +9,7 @@ use crate::{
 use ottla_collections::OrderedMap;
 use ottla_log::ProducerState as LogProducerState;
 use ottla_wire::{
-    ErrorCode, ProducerId, ResponseKind, StrBytes, TransactionalId,
+    ErrorCode, ProducerId, ResponseKind, StrBytes, TransactionalId, invalid_topic_name_message,
     messages::{
         DescribeProducersRequest, DescribeProducersResponse, DescribeTransactionsRequest, DescribeTransactionsResponse,
         ListTransactionsRequest, ListTransactionsResponse,
@@ -17,7 +17,7 @@ use ottla_wire::{
         describe_transactions_response::{TopicData, TransactionState as Described},
         list_transactions_response::TransactionState as Listed,
     },
-    str_bytes, topic_name, topic_name_fault,
+    str_bytes, topic_name,
 };
 use ottla_world::Context;
 
@@ -100,7 +100,7 @@ impl Broker {
             let error_row = |error: ErrorCode, text: &str| {
                 row.clone().with_error_code(error.code()).with_error_message(Some(str_bytes(text)))
             };
-            if let Some(fault) = topic_name_fault(topic) {
+            if let Some(fault) = invalid_topic_name_message(topic) {
                 return error_row(ErrorCode::InvalidTopicException, &fault);
             }
             if self.image.topic(topic).is_none() {

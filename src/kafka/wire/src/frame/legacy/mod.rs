@@ -42,7 +42,7 @@ pub(super) fn codec_version(api_key: i16, version: i16) -> Option<i16> {
 }
 
 /// Whether this is a supported legacy API version.
-pub fn is_early(api_key: i16, version: i16) -> bool {
+pub fn is_legacy_version(api_key: i16, version: i16) -> bool {
     find(api_key, version).is_some()
 }
 

@@ -17,6 +17,9 @@ use crate::{
 };
 use bytes::{BufMut, Bytes, BytesMut};
 
+#[allow(deprecated)]
+pub use crate::compat::spoken;
+
 macro_rules! define_apis {
     ($($api:ident $request:ident $response:ident = $key:literal in $v2_8:literal $v3_9:literal,)*) => {
         /// A request between the controller and a broker in ZooKeeper mode.
@@ -90,7 +93,7 @@ pub fn can_read(api_key: i16, version: i16) -> bool {
 
 /// Returns the API version that brokers of a Kafka release send to each other, or `None` if this module does not handle the API
 /// for that release.
-pub fn spoken(kafka: KafkaVersion, api_key: i16) -> Option<i16> {
+pub fn inter_broker_version(kafka: KafkaVersion, api_key: i16) -> Option<i16> {
     let row = APIS.iter().find(|row| row.0 == api_key)?;
     let version = if kafka == KafkaVersion::V2_8 { row.1 } else { row.2 };
     (kafka.has_zookeeper() && version >= 0).then_some(version)

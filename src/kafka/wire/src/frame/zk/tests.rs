@@ -1,7 +1,7 @@
 //! Tests against frames captured from real 2.8.2 and 3.9.1 brokers.
 
 use super::*;
-use crate::api::is_served_beside_zookeeper;
+use crate::api::is_served_in_zk_mode;
 
 /// Captured request frames, in hex.
 #[rustfmt::skip]
@@ -101,9 +101,12 @@ fn a_length_beyond_the_frame_is_refused() {
 fn inter_broker_versions_are_advertised() {
     for kafka in [KafkaVersion::V2_8, KafkaVersion::V3_9] {
         for api_key in [4, 5, 6, 7] {
-            let version = spoken(kafka, api_key).unwrap();
-            assert!(is_served_beside_zookeeper(kafka, api_key, version) && can_read(api_key, version));
+            let version = inter_broker_version(kafka, api_key).unwrap();
+            assert!(is_served_in_zk_mode(kafka, api_key, version) && can_read(api_key, version));
         }
     }
-    assert_eq!((spoken(KafkaVersion::V3_9, 56), spoken(KafkaVersion::V4_3, 4)), (None, None));
+    assert_eq!(
+        (inter_broker_version(KafkaVersion::V3_9, 56), inter_broker_version(KafkaVersion::V4_3, 4)),
+        (None, None)
+    );
 }

@@ -87,7 +87,7 @@ pub fn producer_card(cx: &SceneContext<'_>, client: &ClientCard) -> Html {
                 { real_clients::identity(client, real) }{ real_clients::delivery(client) }
             } else {
                 if let Some(producer) = client.producer.as_ref().filter(|_| cx.shows_term(Term::Acks)) {
-                    <span class="acks"><code>{ strings::acks(producer.acks) }</code><span class="aside">{ " " }{ strings::acks_about(producer.acks) }</span></span>
+                    <span class="acks"><code>{ strings::acks(producer.acks) }</code><span class="aside">{ " " }{ strings::acks_description(producer.acks) }</span></span>
                 }
                 <span class="program-counts">
                     <span class="told">{ strings::completed(&abbreviate(client.records), client.producer.as_ref().map(|producer| producer.acks)) }</span>

@@ -371,7 +371,7 @@ fn a_lesson_can_be_completed_after_a_recovery_and_a_step_restart() {
     lose_a_record(&mut tab);
     let consume = "kafka-console-consumer.sh --bootstrap-server localhost:9093 --topic payments --from-beginning";
     tab.type_line(2, consume, 15_000);
-    assert!(tab.engine.session.as_ref().unwrap().is_won());
+    assert!(tab.engine.session.as_ref().unwrap().is_solved());
 }
 
 #[test]

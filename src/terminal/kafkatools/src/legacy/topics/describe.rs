@@ -2,7 +2,7 @@
 
 use ottla_collections::StableSort;
 use ottla_java::options::Parsed;
-use ottla_wire::{KafkaVersion, config::described_place};
+use ottla_wire::{KafkaVersion, config::describe_sort_key};
 use ottla_zookeeper::{Answer, ZkError};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -61,7 +61,7 @@ impl Topic {
         let mut rows = Vec::new();
         if is_unfiltered && !(overridden && self.configs.is_empty()) {
             let mut configs: Vec<(&String, &String)> = self.configs.iter().collect();
-            configs.stable_sort_by_key(|(name, _)| described_place(KafkaVersion::V2_8, name));
+            configs.stable_sort_by_key(|(name, _)| describe_sort_key(KafkaVersion::V2_8, name));
             let configs: Vec<String> = configs.iter().map(|(name, value)| format!("{name}={value}")).collect();
             let factor = self.partitions.values().next().map_or(0, Vec::len);
             rows.push(format!(

@@ -79,7 +79,7 @@ impl ZooKeeperShell {
         self.close(tool);
         server.clone_into(&mut self.server);
         match ConnectString::parse(server) {
-            Ok(connect) => self.session = Some(Session::from_connect_string(connect, TIMEOUT_MS).impatient()),
+            Ok(connect) => self.session = Some(Session::from_connect_string(connect, TIMEOUT_MS).with_fail_fast()),
             Err(error) => {
                 let error = ottla_java::throwable("java.lang.IllegalArgumentException", error.to_string());
                 tool.uncaught(&error);

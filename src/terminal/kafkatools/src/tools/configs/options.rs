@@ -2,7 +2,7 @@
 
 use crate::messages::msg;
 use ottla_java::options::{Kind, OptionSpec, Parsed, flag, invalid_with, required_arg};
-use ottla_wire::topic_name_fault;
+use ottla_wire::invalid_topic_name_message;
 use std::collections::BTreeMap;
 
 /// The tool's command-line options.
@@ -188,7 +188,7 @@ fn check_action(parsed: &Parsed, entities: &Entities) -> Result<(), CommandError
     let kinds = entities.kinds.join(",");
     if parsed.has("describe") {
         let topic = entities.name().filter(|name| entities.kind() == "topics" && !name.is_empty());
-        if let Some(error) = topic.and_then(topic_name_fault) {
+        if let Some(error) = topic.and_then(invalid_topic_name_message) {
             return line(error);
         }
         if parsed.has("entity-default") && !entities.has_any_type(&WITH_DEFAULTS) {

@@ -16,7 +16,7 @@ use ottla_client::{
 };
 use ottla_collections::StableSort;
 use ottla_java::options::Parsed;
-use ottla_wire::{KafkaVersion, config::described_place, java::unsized_hash_map_order};
+use ottla_wire::{KafkaVersion, config::describe_sort_key, java::unsized_hash_map_order};
 use std::collections::BTreeMap;
 
 /// The `kafka-configs` tool.
@@ -351,7 +351,7 @@ impl Configs {
         entries.stable_sort_by(|a, b| a.name.cmp(&b.name));
         if version == KafkaVersion::V2_8 {
             // Kafka 2.8 prints configs in the broker's order.
-            entries.stable_sort_by_key(|entry| described_place(version, &entry.name));
+            entries.stable_sort_by_key(|entry| describe_sort_key(version, &entry.name));
         }
         entries.iter().map(row).collect()
     }

@@ -15,7 +15,7 @@ pub fn validate(expression: &str) -> String {
         Ok(_) => repetition_error(expression),
         Err(error) if error.to_string().contains("unrecognized flag") => Some("invalid or unsupported Perl syntax"),
         Err(error) => {
-            let message = java::regex_complaint(&error.to_string());
+            let message = java::regex_error_message(&error.to_string());
             Some(
                 MESSAGE_OVERRIDES
                     .iter()

@@ -410,7 +410,7 @@ impl Options {
             [first, rest @ ..] if ["kcat", "kafkacat"].contains(&first.as_str()) => rest,
             args => args,
         };
-        let args = Args::by_letters("kcat", args, &letters(false), &letters(true))
+        let args = Args::parse_short_options("kcat", args, &letters(false), &letters(true))
             .map_err(|_| EarlyExit::Usage("unknown argument"))?;
         let mut partial = PartialOptions::new();
         args.given().try_for_each(|(letter, value)| partial.apply(letter, value, startup))?;

@@ -5,7 +5,7 @@ use ottla_client::{
 };
 use ottla_collections::StableSort;
 use ottla_java::options::Parsed;
-use ottla_wire::{KafkaVersion, config::described_place, java::uuid_text};
+use ottla_wire::{KafkaVersion, config::describe_sort_key, java::uuid_text};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The data fetched for `--describe`.
@@ -57,7 +57,7 @@ impl DescribeData {
             let mut overrides: Vec<&ConfigEntry> =
                 configs.iter().filter(|c| c.source != ConfigSource::Default).collect();
             // Match Java's hash map order.
-            overrides.stable_sort_by_key(|c| described_place(version, &c.name));
+            overrides.stable_sort_by_key(|c| describe_sort_key(version, &c.name));
             if is_unfiltered && (!overridden || !overrides.is_empty()) {
                 rows.push(self.header(topic, &overrides));
             }
