@@ -1,4 +1,4 @@
-//! What a Java client gets from the JVM that it runs in.
+//! The JVM environment of a Java client.
 
 use bytes::Bytes;
 use ottla_wire::KafkaVersion;

@@ -87,11 +87,12 @@ impl Admin {
             return false;
         }
         let remaining_ms = call.deadline.millis_since(cx.now()).max(1);
-        // A leader or coordinator that does not answer may have been replaced. Other calls make one attempt, as in Kafka.
-        let can_move = matches!(call.kind, CallKind::OnLeader(_) | CallKind::OnCoordinator(..));
-        let timeout_ms = match can_move && self.request_timeout_ms < remaining_ms {
+        // An unresponsive leader or coordinator may have been replaced, so its requests time out after `request.timeout.ms`.
+        // Other requests wait until the call's deadline, as in Kafka.
+        let target_can_change = matches!(call.kind, CallKind::OnLeader(_) | CallKind::OnCoordinator(..));
+        let timeout_ms = match target_can_change && self.request_timeout_ms < remaining_ms {
             true => self.request_timeout_ms,
-            // With a margin, the call's deadline expires first.
+            // The extra second makes the call expire before its request times out.
             false => remaining_ms.saturating_add(1000),
         };
         if let Some(body) = streams_groups::build_request(self, call) {
@@ -186,8 +187,8 @@ impl Admin {
                     if self.is_legacy && call.kind == CallKind::Refresh {
                         self.give_up_after_last_server(&call);
                     }
-                    let has_time = call.deadline > cx.now() && i64::from(call.tries) < self.retries;
-                    if has_time && self.version != KafkaVersion::V2_8 && self.look_up_again(cx, &call) {
+                    let can_retry = call.deadline > cx.now() && i64::from(call.tries) < self.retries;
+                    if can_retry && self.version != KafkaVersion::V2_8 && self.look_up_again(cx, &call) {
                         continue;
                     }
                     let text = format!(
@@ -403,7 +404,7 @@ impl Admin {
         }
     }
 
-    /// The legacy client asks each bootstrap server once.
+    /// Fails the legacy client's calls once it has made as many Metadata attempts as it has bootstrap servers.
     fn give_up_after_last_server(&mut self, call: &Call) {
         let servers: Vec<String> = self.brokers().iter().map(ToString::to_string).collect();
         if call.tries as usize + 1 >= servers.len() {

@@ -382,9 +382,9 @@ pub(super) fn handle_broker_response(
             Ok(())
         }
         ResponseKind::DescribeLogDirs(response) => {
-            // Before version 3, a broker refuses the request with a response that has no results.
-            let is_refused = response.error_code == 0 && response.results.is_empty();
-            let code = if is_refused { ErrorCode::ClusterAuthorizationFailed.code() } else { response.error_code };
+            // Before version 3, an empty result list means that authorization failed.
+            let is_unauthorized = response.error_code == 0 && response.results.is_empty();
+            let code = if is_unauthorized { ErrorCode::ClusterAuthorizationFailed.code() } else { response.error_code };
             let error = JavaError::from_code(code, None);
             let dirs = error.map_or_else(|| Ok(log_dirs::parse_describe_response(response)), Err);
             if let Some((_, AdminResponse::LogDirs(result_map))) = admin.partial_response(call) {

@@ -140,7 +140,8 @@ impl Admin {
         })
     }
 
-    /// Logs and gives up as the client of `kafka-broker-api-versions.sh` does, which is built on the consumer's network client.
+    /// Emulates the legacy admin client in `kafka-broker-api-versions.sh`, which logs bootstrap disconnects and limits its
+    /// Metadata attempts to the number of bootstrap servers.
     #[must_use]
     pub fn with_legacy_rules(mut self) -> Admin {
         self.is_legacy = true;
@@ -177,15 +178,15 @@ impl Admin {
         self.wakeup = None;
     }
 
-    /// Uses the security settings of a library that is not Java's. A failed login is then retried instead of being logged
-    /// and thrown; see [`Admin::take_connection_failures`].
+    /// Sets the security configuration when emulating librdkafka or kafka-python. A failed login is then retried instead of
+    /// being logged and thrown; see [`Admin::take_connection_failures`].
     #[must_use]
     pub fn with_security(mut self, security: Option<ottla_security::ClientSecurity>) -> Admin {
         self.network.set_security(security);
         self
     }
 
-    /// Removes and returns the latest connections that failed, if [`Admin::with_security`] was called.
+    /// Removes and returns the most recent connection failures, if [`Admin::with_security`] was called.
     pub fn take_connection_failures(&mut self) -> Vec<crate::ConnectionFailure> {
         self.network.take_failures()
     }

@@ -1,4 +1,4 @@
-//! Describes a streams group (KIP-1071). Its offsets are managed, and it is deleted, with the calls for consumer groups.
+//! Describes a streams group (KIP-1071). Offset management and deletion use the consumer group calls.
 
 use super::Admin;
 use super::call::{Call, CallError, CallKind, CallResult};

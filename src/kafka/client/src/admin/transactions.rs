@@ -245,8 +245,8 @@ fn handle_describe_response(admin: &mut Admin, call: &Call, response: &DescribeT
                 Err(JavaError::from_error_code(error, Some(&text)))
             }
             error => {
-                let is_refused = error == ErrorCode::TransactionalIdAuthorizationFailed;
-                let reason = if is_refused { "authorization failure" } else { "unexpected error" };
+                let is_unauthorized = error == ErrorCode::TransactionalIdAuthorizationFailed;
+                let reason = if is_unauthorized { "authorization failure" } else { "unexpected error" };
                 let text = format!("DescribeTransactions request for transactionalId `{id}` failed due to {reason}");
                 Err(JavaError::from_error_code(error, Some(&text)))
             }

@@ -34,7 +34,7 @@ pub(crate) struct CompletedFetch {
 #[derive(Clone, Debug, Default)]
 struct ParsedRecords {
     records: VecDeque<ConsumerRecord>,
-    /// The uncompressed size of those records.
+    /// The uncompressed size of `records`.
     bytes: usize,
     /// The offset after the last fetched batch.
     next_offset: i64,

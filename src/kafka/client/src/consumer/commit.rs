@@ -145,7 +145,7 @@ impl Consumer {
             return self.complete_commit(cx, commit, Some((error, false)));
         }
         if !self.ensure_coordinator(cx) {
-            let failure = match self.network.authentication_error(None).or(self.coordinator.refusal.as_ref()) {
+            let failure = match self.network.authentication_error(None).or(self.coordinator.authorization_error.as_ref()) {
                 Some(error) => (error.clone(), false),
                 None => (JavaError::from_error_code(ErrorCode::CoordinatorNotAvailable, None), true),
             };
@@ -213,7 +213,7 @@ impl Consumer {
             };
             return self.complete_commit(cx, commit, Some(failure));
         }
-        let failure = (!unauthorized_topics.is_empty()).then(|| (self.refuse_commit(&unauthorized_topics), false));
+        let failure = (!unauthorized_topics.is_empty()).then(|| (self.report_unauthorized_topics(&unauthorized_topics), false));
         self.complete_commit(cx, commit, failure);
     }
 
@@ -227,8 +227,8 @@ impl Consumer {
         }
     }
 
-    /// Logs that the consumer may not read these topics, and returns the commit's exception.
-    fn refuse_commit(&mut self, topics: &[String]) -> JavaError {
+    /// Logs that the consumer is not authorized to commit offsets for these topics, and returns the commit's exception.
+    fn report_unauthorized_topics(&mut self, topics: &[String]) -> JavaError {
         let (logger, prefix) = match self.config.is_consumer_protocol {
             true => (REQUEST_MANAGER_LOGGER, "OffsetCommit failed due to not"),
             false => (LOGGER, "Not"),
@@ -496,10 +496,10 @@ impl Consumer {
                     self.coordinator.committed_retry_at = cx.now().plus_millis(self.config.retry.initial_ms);
                 }
                 Some((ErrorCode::TopicAuthorizationFailed, ..)) => {
-                    let refused =
+                    let unauthorized =
                         results.iter().filter(|(_, (error, ..))| *error == ErrorCode::TopicAuthorizationFailed);
                     self.coordinator.committed_retry_at = cx.now().plus_millis(self.config.retry.max_ms);
-                    self.fail(authorization::topic_error(refused.map(|(partition, _)| partition.topic.as_str())));
+                    self.fail(authorization::topic_error(unauthorized.map(|(partition, _)| partition.topic.as_str())));
                     return false;
                 }
                 Some((error, ..)) => {

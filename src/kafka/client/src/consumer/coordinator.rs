@@ -42,8 +42,8 @@ pub(crate) struct Coordinator {
     lookup_in_flight: bool,
     pub(super) find_retry_at: Time,
     find_attempts: u32,
-    /// The error of the last lookup, if the consumer may not describe its group.
-    pub(super) refusal: Option<JavaError>,
+    /// The error of the last lookup, if it failed with `GROUP_AUTHORIZATION_FAILED`.
+    pub(super) authorization_error: Option<JavaError>,
     /// The time at which the coordinator became unknown.
     missing_since: Option<Time>,
     logged_ms: u64, // The duration reported in the last warning.
@@ -82,7 +82,7 @@ impl Coordinator {
             lookup_in_flight: false,
             find_retry_at: Time::ZERO,
             find_attempts: 0,
-            refusal: None,
+            authorization_error: None,
             missing_since: None,
             logged_ms: 0,
             state: MemberState::Unjoined,
@@ -221,7 +221,7 @@ impl Consumer {
         let Some(coordinator) = lookup.and_then(|r| r.coordinators.first()) else {
             return self.schedule_coordinator_lookup(cx);
         };
-        self.coordinator.refusal = None;
+        self.coordinator.authorization_error = None;
         match ErrorCode::from_code(coordinator.error_code) {
             ErrorCode::None => {
                 let port = u16::try_from(coordinator.port).unwrap_or(0);
@@ -232,7 +232,7 @@ impl Consumer {
             }
             error if error.is_retriable() => self.schedule_coordinator_lookup(cx),
             ErrorCode::GroupAuthorizationFailed => {
-                self.coordinator.refusal = Some(self.group_authorization_error());
+                self.coordinator.authorization_error = Some(self.group_authorization_error());
                 self.fail(self.group_authorization_error());
                 self.schedule_coordinator_lookup(cx);
             }

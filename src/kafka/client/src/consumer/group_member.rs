@@ -34,7 +34,7 @@ pub(super) struct CustomProtocol {
 /// A group member whose owner supplies the metadata and the assignor (Kafka's `AbstractCoordinator`). It consumes nothing.
 ///
 /// The owning process passes every [`Input`] to `handle`, calls `poll`, and answers [`GroupMember::take_step`]. Heartbeats
-/// continue while a step waits.
+/// continue while a step is pending.
 #[derive(Clone, Debug)]
 pub struct GroupMember {
     consumer: Consumer,
@@ -89,7 +89,7 @@ impl GroupMember {
         self.consumer.next_wakeup()
     }
 
-    /// Returns the step that waits. [`GroupStep::Join`] is returned until the member joins, and the others only once.
+    /// Takes the pending rebalance step. [`GroupStep::Join`] is returned until the member joins, and the others only once.
     pub fn take_step(&mut self, now: Time) -> Option<GroupStep> {
         let step = self.consumer.custom.as_mut()?.step.take();
         let coordinator = &self.consumer.coordinator;
@@ -141,7 +141,7 @@ impl GroupMember {
         self.consumer.coordinator.node.is_some()
     }
 
-    /// Whether the member has joined and knows of no reason to join again.
+    /// Whether the member has joined and no rejoin has been requested.
     pub fn is_stable(&self) -> bool {
         self.consumer.is_stable() && !self.consumer.coordinator.rejoin_needed
     }
@@ -181,7 +181,7 @@ impl Consumer {
         self.custom.as_ref().map_or("consumer", |custom| custom.protocol_type)
     }
 
-    /// Keeps the coordinator known, and drops the leader's step if a heartbeat has ended its generation.
+    /// Cancels a pending `Assign` step if the generation has been reset, and looks up the coordinator if it is unknown.
     pub(super) fn advance_custom_join(&mut self, cx: &mut Context<'_>) {
         let is_stale = |step: &mut GroupStep| {
             matches!(step, GroupStep::Assign(_)) && self.coordinator.state != MemberState::Completing
@@ -192,7 +192,7 @@ impl Consumer {
         self.ensure_coordinator(cx);
     }
 
-    /// Asks the owner of a leader for the assignments. A follower sends SyncGroup at once.
+    /// Handles a successful JoinGroup. The leader waits at [`GroupStep::Assign`], and a follower sends SyncGroup at once.
     pub(super) fn custom_join_accepted(&mut self, cx: &mut Context<'_>, name: String, response: &JoinGroupResponse) {
         let Some(custom) = &mut self.custom else { return };
         custom.name = name;

@@ -271,7 +271,7 @@ impl Consumer {
                 self.network.log.error(logger, text);
                 return self.transition_to_fatal(error);
             }
-            // The member stays in its state, so it recovers once it may describe the topics.
+            // This error is not fatal: the member recovers once it is authorized to describe the topics.
             ErrorCode::TopicAuthorizationFailed => {
                 let (id, state) = (&self.coordinator.member_id, self.membership.phase.name());
                 let text = format!("{request} failed for member {id} with state {state} due to {error}: {message}");

@@ -50,7 +50,7 @@ pub(crate) struct LocalAssignment {
     /// The local epoch, or -1 before the first assignment.
     pub(super) epoch: i32,
     pub(super) partitions: OrderedMap<Uuid, BTreeSet<i32>>,
-    /// What a streams group assigns instead of partitions.
+    /// The assigned tasks, which replace `partitions` in a streams group.
     pub(super) tasks: StreamsTasks,
 }
 
@@ -234,8 +234,8 @@ impl Consumer {
         self.membership.phase = Phase::Acknowledging;
     }
 
-    /// Commits before reconciling if auto-commit is enabled. Returns false until the commit has completed or timed out. If
-    /// partitions are being revoked, fetching pauses until then.
+    /// Commits before reconciling if auto-commit is enabled or `commit_on_revocation` has set offsets. Returns false until the
+    /// commit has completed or timed out. If partitions are being revoked, fetching pauses until then.
     fn commit_before_reconcile(&mut self, cx: &mut Context<'_>, revokes: bool) -> bool {
         if !self.commits_before_rebalance() {
             return true;

@@ -366,15 +366,15 @@ impl Consumer {
         self.keep_alive(cx);
     }
 
-    /// Uses the security settings of a library that is not Java's. A failed login is then retried instead of being logged
-    /// and thrown; see [`Consumer::take_connection_failures`].
+    /// Sets the security configuration when emulating librdkafka or kafka-python. A failed login is then retried instead of
+    /// being logged and thrown; see [`Consumer::take_connection_failures`].
     #[must_use]
     pub fn with_security(mut self, security: Option<ottla_security::ClientSecurity>) -> Consumer {
         self.network.set_security(security);
         self
     }
 
-    /// Removes and returns the latest connections that failed, if [`Consumer::with_security`] was called.
+    /// Removes and returns the most recent connection failures, if [`Consumer::with_security`] was called.
     pub fn take_connection_failures(&mut self) -> Vec<crate::ConnectionFailure> {
         self.network.take_failures()
     }

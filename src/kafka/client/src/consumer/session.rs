@@ -50,7 +50,7 @@ impl FetchSession {
             changed.map(|(partition, fetch_partition)| (partition.clone(), fetch_partition.clone())).collect();
         self.partitions = next_partitions;
         let to_forgotten_topic = |((name, id), partitions): ((String, Uuid), Vec<i32>)| {
-            ForgottenTopic::default().with_topic(name_or_none(&name, id)).with_topic_id(id).with_partitions(partitions)
+            ForgottenTopic::default().with_topic(name_or_empty(&name, id)).with_topic_id(id).with_partitions(partitions)
         };
         request
             .with_session_id(self.id)
@@ -89,13 +89,13 @@ pub(super) fn to_fetch_topics(next_partitions: SessionPartitions) -> Vec<FetchTo
         topics.entry((partition.topic, id)).or_default().push(fetch_partition);
     }
     let topic = |((name, id), partitions): ((String, Uuid), Vec<FetchPartition>)| {
-        FetchTopic::default().with_topic(name_or_none(&name, id)).with_topic_id(id).with_partitions(partitions)
+        FetchTopic::default().with_topic(name_or_empty(&name, id)).with_topic_id(id).with_partitions(partitions)
     };
     topics.into_iter().map(topic).collect()
 }
 
 /// Returns the topic name, or an empty name if the topic has an ID. A Fetch request carries one or the other.
-fn name_or_none(name: &str, id: Uuid) -> TopicName {
+fn name_or_empty(name: &str, id: Uuid) -> TopicName {
     if id.is_nil() { topic_name(name) } else { TopicName::default() }
 }
 

@@ -252,12 +252,12 @@ mod tests {
 
     #[test]
     fn only_requested_partitions_are_reset() {
-        let (early, late) = (TopicPartition::new("orders", 0), TopicPartition::new("orders", 1));
+        let (requested, assigned_later) = (TopicPartition::new("orders", 0), TopicPartition::new("orders", 1));
         let mut subscription = SubscriptionState::new(Some(ResetStrategy::Earliest));
         // The second partition is assigned while the OffsetFetch for the first is in flight.
-        subscription.assign(&[early.clone(), late.clone()].into());
-        subscription.reset_initializing(std::slice::from_ref(&early)).unwrap();
-        assert_eq!(subscription.partitions[&early].state, FetchState::AwaitReset(ResetStrategy::Earliest));
-        assert_eq!(subscription.partitions[&late].state, FetchState::Initializing);
+        subscription.assign(&[requested.clone(), assigned_later.clone()].into());
+        subscription.reset_initializing(std::slice::from_ref(&requested)).unwrap();
+        assert_eq!(subscription.partitions[&requested].state, FetchState::AwaitReset(ResetStrategy::Earliest));
+        assert_eq!(subscription.partitions[&assigned_later].state, FetchState::Initializing);
     }
 }

@@ -68,7 +68,7 @@ pub(crate) struct NodeConnection {
     pub(crate) throttled_until: Time,
     /// The TLS and SASL handshakes, while they are in progress.
     pub(crate) channel: Option<Box<ClientChannel>>,
-    /// The error of the last login, until one succeeds.
+    /// The last authentication error. A successful login clears it.
     pub(crate) authentication_error: Option<JavaError>,
     /// Whether the node has answered a request other than ApiVersions on this connection.
     pub(crate) has_answered: bool,
@@ -121,7 +121,7 @@ impl NodeConnection {
         self.last_attempt = Some(now);
     }
 
-    /// Records that the connection is established, and that the client has logged in if it must.
+    /// Records that the connection is established, and that any TLS and SASL handshakes have completed.
     pub(crate) fn mark_connected(&mut self) {
         self.state = State::CheckingVersions;
         self.failed_setups = 0;

@@ -73,7 +73,7 @@ impl NetworkClient {
         if self.config.security.is_some() { security::start(self, cx, node) } else { self.check_versions(cx, node) }
     }
 
-    /// Sends the first request on a connection.
+    /// Marks the connection as established and sends ApiVersions.
     pub(super) fn check_versions(&mut self, cx: &mut Context<'_>, node: i32) {
         if let Some(state) = self.nodes.get_mut(&node) {
             state.mark_connected();

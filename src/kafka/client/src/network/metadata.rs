@@ -71,7 +71,7 @@ pub(crate) struct Metadata {
     pub(crate) epoch_regressed: bool,
     /// Invalid topic names that have not been reported to the application yet.
     invalid_topics: BTreeSet<String>,
-    /// Topics that the client may not describe, and that have not been reported to the application yet.
+    /// Topics that the client is not authorized to describe, and that have not been reported to the application yet.
     unauthorized_topics: BTreeSet<String>,
     /// The error of each topic in the last response.
     pub(crate) errors: OrderedMap<String, ErrorCode>,
@@ -443,7 +443,7 @@ impl Metadata {
         Some(authorization::topic_error(std::mem::take(&mut self.unauthorized_topics).iter().map(String::as_str)))
     }
 
-    /// Returns and clears the exception for a topic that the client may not describe.
+    /// Returns and clears the exception for a topic that the client is not authorized to describe.
     pub(crate) fn take_authorization_error(&mut self, topic: &str) -> Option<JavaError> {
         self.unauthorized_topics.remove(topic).then(|| authorization::topic_error([topic]))
     }

@@ -130,7 +130,7 @@ pub(crate) struct NetworkClient {
     pub(crate) saw_disconnect: bool,
     /// Whether the I/O thread has died, so that the client never connects again.
     pub(crate) has_crashed: bool,
-    /// The failed connections of a client that stands in for another library. `None` for a Java client.
+    /// The failed connections of a client that emulates another library. `None` for a Java client.
     failures: Option<Vec<ConnectionFailure>>,
     wakeup: Option<Time>,
 }
@@ -171,7 +171,7 @@ impl NetworkClient {
         self.failures.as_mut().map(std::mem::take).unwrap_or_default()
     }
 
-    /// The error of the last login at `node`. Without a node, the error at any node, unless one of them is ready.
+    /// The last authentication error from `node`. If `node` is `None`, returns any node's error, unless a node is ready.
     pub(crate) fn authentication_error(&self, node: Option<i32>) -> Option<&JavaError> {
         match node {
             Some(node) => self.nodes.get(&node)?.authentication_error.as_ref(),

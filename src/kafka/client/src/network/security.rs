@@ -1,7 +1,7 @@
 //! Runs the TLS and SASL handshakes on a new connection, and reports how they fail.
 //!
-//! A Java client logs a failure and passes it to the application. A client that stands in for another library only collects
-//! it, because librdkafka and kafka-python retry and have their own messages.
+//! A Java client logs a failure and passes it to the application. A client that emulates another library only collects it,
+//! because librdkafka and kafka-python retry and have their own messages.
 
 use super::{LOGGER, NetworkClient, State, inputs::remote_address};
 use crate::{Node, security::to_java_error};
@@ -9,10 +9,10 @@ use bytes::Bytes;
 use ottla_security::{AuthenticationFailure, ClientChannel, ClientProgress, ClientStage};
 use ottla_world::Context;
 
-/// The number of failures that are stored until the caller takes them.
+/// The maximum number of failures that are stored until the caller takes them.
 const MAX_FAILURES: usize = 32;
 
-/// A connection that ended before the broker answered a request on it.
+/// A connection that ended before the broker answered any request other than ApiVersions and the handshakes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ConnectionFailure {
     /// The broker. A bootstrap server has a negative ID.
@@ -84,7 +84,7 @@ pub(super) fn unexpected_tls(network: &mut NetworkClient, cx: &mut Context<'_>, 
 
 fn fail(network: &mut NetworkClient, cx: &mut Context<'_>, node: i32, failure: AuthenticationFailure) {
     let Some(state) = network.nodes.get_mut(&node) else { return };
-    // A broker delays its refusal, so the reconnect backoff starts now.
+    // Brokers delay their response to a failed login, so measure the reconnect backoff from now.
     state.last_attempt = Some(cx.now());
     if network.failures.is_none() {
         report_to_java(network, cx, node, &failure);

@@ -26,7 +26,7 @@ impl Producer {
     }
 
     /// Starts tracking a topic and returns its cached state. Requests a metadata update if the topic is new or has a retriable
-    /// error.
+    /// or authorization error.
     pub fn look_up_topic(&mut self, now: Time, topic: &str) -> TopicState {
         let metadata = &mut self.network.metadata;
         metadata.add_topic(topic, now.plus_millis(self.config.metadata_max_idle_ms));

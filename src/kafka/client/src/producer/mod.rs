@@ -152,8 +152,8 @@ impl Producer {
         id
     }
 
-    /// Queues a send until the next `poll`, so that many sends can share one. If the record has no partition, the hash of
-    /// `partition_key` selects it, as with a `StreamPartitioner`.
+    /// Queues a send until the next `poll`, so that one `poll` can process many sends. If the record has no partition, the hash
+    /// of `partition_key` selects it, as with a `StreamPartitioner`.
     pub fn enqueue(&mut self, record: ProducerRecord, partition_key: Option<bytes::Bytes>) -> SendId {
         let id = SendId(self.next_send);
         self.next_send += 1;
@@ -218,15 +218,15 @@ impl Producer {
         self.state == State::Closed
     }
 
-    /// Uses the security settings of a library that is not Java's. A failed login is then retried instead of being logged
-    /// and thrown; see [`Producer::take_connection_failures`].
+    /// Sets the security configuration when emulating librdkafka or kafka-python. A failed login is then retried instead of
+    /// being logged and thrown; see [`Producer::take_connection_failures`].
     #[must_use]
     pub fn with_security(mut self, security: Option<ottla_security::ClientSecurity>) -> Producer {
         self.network.set_security(security);
         self
     }
 
-    /// Removes and returns the latest connections that failed, if [`Producer::with_security`] was called.
+    /// Removes and returns the most recent connection failures, if [`Producer::with_security`] was called.
     pub fn take_connection_failures(&mut self) -> Vec<crate::ConnectionFailure> {
         self.network.take_failures()
     }
@@ -268,7 +268,7 @@ impl Producer {
         if self.state == State::Closing && self.accumulator.batches.is_empty() && self.network.caller_in_flight() == 0 {
             match self.abort_on_close() {
                 CloseProgress::Finished => {
-                    self.log_refused_abort();
+                    self.log_failed_abort();
                     self.shut_down(cx);
                 }
                 CloseProgress::AbortStarted => self.poll(cx),
@@ -324,9 +324,10 @@ impl Producer {
         nodes.filter_map(|id| self.network.can_connect_at(*id)).filter(|at| is_waiting && *at > now).min()
     }
 
-    /// A refused InitProducerId leaves Java's producer in the abortable state, so it tries to abort a transaction when it closes.
-    fn log_refused_abort(&mut self) {
-        if self.init.is_refused {
+    /// Logs Java's error for a failed abort. An unauthorized InitProducerId leaves Java's producer in the abortable state, so
+    /// it tries to abort a transaction when it closes.
+    fn log_failed_abort(&mut self) {
+        if self.init.is_unauthorized {
             self.network.log.error(
                 responses::LOGGER,
                 "Error in kafka producer I/O thread while aborting transaction when during closing: \n\

@@ -265,7 +265,7 @@ impl Producer {
         ids.into_iter().for_each(|id| self.abort_batch(id, error));
     }
 
-    /// Fails a batch because its transaction was aborted or the queue was purged.
+    /// Fails a batch without changing the transaction state or adjusting sequence numbers.
     pub(super) fn abort_batch(&mut self, id: BatchId, error: &JavaError) {
         let Some(batch) = self.accumulator.remove(id) else { return };
         if let Some(idempotence) = &mut self.idempotence {

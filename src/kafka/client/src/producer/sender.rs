@@ -41,8 +41,8 @@ pub(super) struct InitProducer {
     pub(super) attempts: u32,
     /// The earliest time for a retry.
     pub(super) retry_at: Time,
-    /// Whether the last request was refused while no batch was waiting for it.
-    pub(super) is_refused: bool,
+    /// Whether the last request failed with `CLUSTER_AUTHORIZATION_FAILED` while no batch was waiting for it.
+    pub(super) is_unauthorized: bool,
 }
 
 impl Producer {
@@ -81,7 +81,7 @@ impl Producer {
     /// Handles the outcome of an InitProducerId request.
     pub(super) fn handle_init_producer_id(&mut self, cx: &mut Context<'_>, outcome: &Outcome) {
         self.init.tag = None;
-        self.init.is_refused = false;
+        self.init.is_unauthorized = false;
         if let Outcome::Response(response) = outcome
             && let ResponseKind::InitProducerId(response) = response.as_ref()
             && let Some(idempotence) = &mut self.idempotence
@@ -93,9 +93,9 @@ impl Producer {
                     self.init.attempts = 0;
                     return;
                 }
-                // The request is repeated, so the producer recovers once it may write to a topic.
+                // The request is retried, so the producer recovers once it is authorized to write to a topic.
                 error @ ErrorCode::ClusterAuthorizationFailed => {
-                    self.init.is_refused = self.accumulator.batches.is_empty();
+                    self.init.is_unauthorized = self.accumulator.batches.is_empty();
                     self.abort_all_batches(&crate::JavaError::from_error_code(error, None));
                     self.init.retry_at = cx.now().plus_millis(self.config.retry.max_ms.max(1));
                     return;

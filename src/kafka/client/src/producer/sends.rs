@@ -79,7 +79,7 @@ impl Producer {
                 if let Some(error) = self.network.take_fatal_error() {
                     return AppendOutcome::Fail(error);
                 }
-                // A refusal counts only if it answers this send's request, because the ACLs may have changed since an earlier one.
+                // Ignore authorization errors from before this send requested metadata, because the ACLs may have changed.
                 let version = self.network.metadata.update_version;
                 if head.metadata_version.is_some_and(|requested| requested != version)
                     && let Some(error) = self.network.metadata.take_authorization_error(&topic)

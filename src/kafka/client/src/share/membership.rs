@@ -282,7 +282,7 @@ impl ShareConsumer {
                     .error(MEMBERSHIP_LOGGER, format!("Member {id} with epoch {epoch} transitioned to fatal state"));
                 self.fail_fatally(error);
             }
-            // The member stays in its state, so it recovers once it may describe the topics.
+            // This error is not fatal: the member recovers once it is authorized to describe the topics.
             ErrorCode::TopicAuthorizationFailed => {
                 let state = if self.membership.epoch == JOIN_EPOCH { "JOINING" } else { "STABLE" };
                 let (id, message) =

@@ -1,4 +1,4 @@
-//! A topic as the storage of a service (Kafka's `KafkaBasedLog`). Connect's internal topics and `_schemas` are used this way.
+//! Stores a service's state in a topic (Kafka's `KafkaBasedLog`). Connect's internal topics and `_schemas` are used this way.
 
 mod reads;
 mod setup;
@@ -21,7 +21,7 @@ const LOGGER: &str = "org.apache.kafka.connect.util.KafkaBasedLog";
 /// The topic and the clients of a [`TopicLog`].
 #[derive(Clone, Debug, Default)]
 pub struct TopicLogConfig {
-    /// The topic, as it is created if it does not exist. Its `configs` should include `cleanup.policy=compact`.
+    /// The topic to create if it does not exist. Its `configs` should include `cleanup.policy=compact`.
     pub topic: NewTopic,
     /// Whether to lower the replication factor to the number of live brokers, as the Schema Registry does. Otherwise creation
     /// is retried for `default.api.timeout.ms` while there are too few, as in Connect.
@@ -58,10 +58,10 @@ impl TopicLogInfo {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ReadId(pub u64);
 
-/// What a [`TopicLog`] reports. `Opened` precedes all records, and `Started` precedes every `ReadToEnd`.
+/// An event from a [`TopicLog`]. `Opened` precedes all records, and `Started` precedes every `ReadToEnd`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TopicLogEvent {
-    /// The topic exists. A caller that does not accept it closes the log.
+    /// The topic exists. The caller should close the log if the topic's configuration is unsuitable.
     Opened(TopicLogInfo),
     /// The next record of a partition. The log's own records are included.
     Record(ConsumerRecord),
@@ -83,8 +83,8 @@ pub enum TopicLogEvent {
 /// Creates a topic if necessary, consumes all its partitions from the beginning, and appends to it.
 ///
 /// The owning process passes every [`Input`] to `handle`, calls `poll`, and then drains the events and log lines. The first
-/// `poll` starts the log. Once it is open, it survives broker failures: reads are retried without a time limit, and sends as the
-/// producer's properties say.
+/// `poll` starts the log. Once it is open, it survives broker failures: reads are retried without a time limit, and sends are
+/// retried according to the producer's configuration.
 #[derive(Clone, Debug)]
 pub struct TopicLog {
     topic: String,
@@ -118,7 +118,7 @@ impl TopicLog {
         let owned = |(key, value): (&str, &str)| (key.to_owned(), value.to_owned());
         producer.extend([("acks", "all"), ("max.in.flight.requests.per.connection", "1")].map(owned));
         consumer.extend([("auto.offset.reset", "earliest"), ("enable.auto.commit", "false")].map(owned));
-        // A deleted topic must not come back with the broker's defaults, which do not compact it.
+        // A deleted topic must not be recreated with the broker's defaults, which do not compact it.
         consumer.extend([("allow.auto.create.topics", "false")].map(owned));
         consumer.remove("group.id");
         let admin = Admin::in_jvm(&admin, jvm)?;
@@ -172,7 +172,8 @@ impl TopicLog {
         self.admin.handle(cx, input) | self.producer.handle(cx, input) | self.consumer.handle(cx, input)
     }
 
-    /// Performs pending work. Call this after each input. After `send` and `read_to_end`, `next_wakeup` asks for it at once.
+    /// Performs pending work. Call this after each input. After `send` and `read_to_end`, `next_wakeup` requests an immediate
+    /// poll if the topic is open.
     pub fn poll(&mut self, cx: &mut Context<'_>) {
         if self.is_closed {
             return;
@@ -186,7 +187,7 @@ impl TopicLog {
         self.consume(cx);
         let oldest_send = self.incomplete_sends.first().copied();
         for read in self.reads.poll(cx, &mut self.admin, &self.consumer, oldest_send, &mut self.log) {
-            self.events.push(if read == reads::FIRST {
+            self.events.push(if read == reads::INITIAL_READ {
                 TopicLogEvent::Started
             } else {
                 TopicLogEvent::ReadToEnd(read)
@@ -250,7 +251,8 @@ impl TopicLog {
         times.into_iter().chain([self.admin.next_wakeup()]).flatten().min()
     }
 
-    /// Closes the connections at once. Pending calls never complete, so wait until `is_sending` is false to lose no record.
+    /// Closes the connections at once. Pending calls never complete, so wait until `is_sending` is false to avoid losing
+    /// records.
     pub fn close(&mut self, cx: &mut Context<'_>) {
         self.is_closed = true;
         self.incomplete_sends.clear();

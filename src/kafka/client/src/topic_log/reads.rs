@@ -5,12 +5,12 @@ use crate::{Admin, AdminRequest, AdminResponse, Consumer, JavaError, OffsetSpec,
 use ottla_world::{Context, Time};
 use std::collections::VecDeque;
 
-/// The read with which the log starts.
-pub(super) const FIRST: ReadId = ReadId(0);
+/// The initial read to the end of the topic, which completes with `Started`.
+pub(super) const INITIAL_READ: ReadId = ReadId(0);
 const RETRY_BACKOFF_MS: u64 = 500;
 /// End offsets are listed again after this time, because a truncated or recreated partition may never reach them.
 const END_OFFSETS_MAX_AGE_MS: u64 = 10_000;
-/// The admin client waits for a dead leader until the call times out, and only a new call finds its successor.
+/// A short timeout for ListOffsets, so that an unresponsive leader is looked up again soon.
 const LISTING_TIMEOUT_MS: u64 = 5_000;
 
 #[derive(Clone, Debug)]
@@ -34,15 +34,15 @@ pub(super) struct Reads {
     pending: VecDeque<(ReadId, Option<SendId>)>,
     last_id: ReadId,
     phase: Phase,
-    /// While listings fail, a timeout is logged only once per `default.api.timeout.ms`. This is the time of the next one.
+    /// The earliest time at which a ListOffsets timeout is logged. This limits the warning to one per `default.api.timeout.ms`.
     warn_at: Option<Time>,
     needs_poll: bool,
 }
 
 impl Reads {
     pub fn new() -> Reads {
-        let pending = VecDeque::from([(FIRST, None)]);
-        Reads { pending, last_id: FIRST, phase: Phase::Idle, warn_at: None, needs_poll: false }
+        let pending = VecDeque::from([(INITIAL_READ, None)]);
+        Reads { pending, last_id: INITIAL_READ, phase: Phase::Idle, warn_at: None, needs_poll: false }
     }
 
     pub fn request(&mut self, after: Option<SendId>) -> ReadId {
@@ -58,7 +58,7 @@ impl Reads {
     }
 
     pub fn is_started(&self) -> bool {
-        self.pending.front().is_none_or(|(read, _)| *read != FIRST)
+        self.pending.front().is_none_or(|(read, _)| *read != INITIAL_READ)
     }
 
     pub fn is_pending(&self) -> bool {

@@ -26,10 +26,11 @@ pub(super) struct Setup {
     /// When the step times out. It is set by the first request.
     deadline: Option<Time>,
     info: TopicLogInfo,
-    /// Whether a missing ACL is an error at once, as in the Schema Registry. Connect continues without creating or checking.
+    /// Whether authorization errors from DescribeConfigs, and from creating a missing topic, are fatal, as in the Schema
+    /// Registry. Connect ignores them.
     is_strict: bool,
-    /// The error of a refused CreateTopics request. The topic may exist nevertheless.
-    refusal: Option<JavaError>,
+    /// The authorization error from CreateTopics, if any. The topic may already exist.
+    create_error: Option<JavaError>,
 }
 
 impl Setup {
@@ -44,7 +45,7 @@ impl Setup {
             deadline: None,
             info,
             is_strict: limit_replication_factor,
-            refusal: None,
+            create_error: None,
         }
     }
 
@@ -100,14 +101,14 @@ impl Setup {
                 match single_result(results) {
                     Ok(_) => self.info.created = true,
                     Err(error) if error.is("TopicExistsException") => {}
-                    Err(error) if error.is_authorization_error() => self.refusal = Some(error),
+                    Err(error) if error.is_authorization_error() => self.create_error = Some(error),
                     Err(error) => return Err(error),
                 }
                 Ok(Some(Step::Describe))
             }
             AdminResponse::TopicDescriptions(results) => {
-                let refusal = self.refusal.clone().filter(|_| self.is_strict);
-                let partitions = single_result(results).map_err(|error| refusal.unwrap_or(error))?.partitions;
+                let create_error = self.create_error.clone().filter(|_| self.is_strict);
+                let partitions = single_result(results).map_err(|error| create_error.unwrap_or(error))?.partitions;
                 self.info.partitions = partitions.len();
                 self.info.replication_factor = partitions.first().map_or(0, |partition| partition.replicas.len());
                 Ok((!self.info.created).then_some(Step::DescribeConfigs))
@@ -155,7 +156,7 @@ fn single_result<K: Ord, V>(mut results: ResultMap<K, V>) -> Result<V, JavaError
     results.pop_first().map_or_else(missing, |(_, result)| result)
 }
 
-/// Brokers may still be starting, and a broker learns of a new topic some time after the controller.
+/// Whether to retry the step. Brokers may still be starting, and a broker learns of a new topic some time after the controller.
 fn is_retriable(error: &JavaError) -> bool {
     error.is_retriable() || error.is("InvalidReplicationFactorException")
 }

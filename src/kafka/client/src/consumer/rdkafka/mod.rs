@@ -70,7 +70,7 @@ pub struct RdConsumer {
     has_fatal_error: bool,
     warnings: Vec<RdWarning>,
     /// The authorization errors that were reported and still apply, or `None` if each occurrence is reported.
-    refusals: Option<Vec<ConsumeError>>,
+    reported_authorization_errors: Option<Vec<ConsumeError>>,
 }
 
 impl RdConsumer {
@@ -121,7 +121,7 @@ impl RdConsumer {
             polled_at: cx.now(),
             has_fatal_error: false,
             warnings: Vec::new(),
-            refusals: Some(Vec::new()),
+            reported_authorization_errors: Some(Vec::new()),
         };
         consumer.run(cx);
         consumer
@@ -132,8 +132,8 @@ impl RdConsumer {
         &self.core
     }
 
-    /// Uses the security settings of a library that is not Java's. A failed login is then retried instead of being logged
-    /// and thrown; see [`RdConsumer::take_connection_failures`].
+    /// Sets the security configuration when emulating librdkafka or kafka-python. A failed login is then retried instead of
+    /// being logged and thrown; see [`RdConsumer::take_connection_failures`].
     #[must_use]
     pub fn with_security(mut self, security: Option<ottla_security::ClientSecurity>) -> RdConsumer {
         self.core.network.set_security(security);
@@ -143,15 +143,15 @@ impl RdConsumer {
     /// Reports an authorization error after every attempt, as kafka-python does. librdkafka reports it once.
     #[must_use]
     pub fn with_repeated_refusals(self) -> RdConsumer {
-        RdConsumer { refusals: None, ..self }
+        RdConsumer { reported_authorization_errors: None, ..self }
     }
 
-    /// The error of the last coordinator lookup, if the user may not access the group.
+    /// The error of the last coordinator lookup, if it failed with `GROUP_AUTHORIZATION_FAILED`.
     pub fn group_refusal(&self) -> Option<&JavaError> {
-        self.core.coordinator.refusal.as_ref()
+        self.core.coordinator.authorization_error.as_ref()
     }
 
-    /// Removes and returns the latest connections that failed, if [`RdConsumer::with_security`] was called.
+    /// Removes and returns the most recent connection failures, if [`RdConsumer::with_security`] was called.
     pub fn take_connection_failures(&mut self) -> Vec<crate::ConnectionFailure> {
         self.core.network.take_failures()
     }
@@ -301,17 +301,17 @@ impl RdConsumer {
 
     fn handle_metadata(&mut self) {
         let Consumer { subscription, network, .. } = &mut self.core;
-        // Only a Java pattern can fail to match, and this client has none.
+        // The only possible error comes from evaluating a Java regex subscription, which this client does not use.
         drop(subscription.metadata_changed(&network.metadata, false));
         let version = network.metadata.update_version;
         let is_usable = !network.metadata.is_bootstrap;
         let error = network.take_fatal_error();
-        // A subscribed topic that the user may not describe is reported as unavailable instead.
-        let is_refused = |at: &TopicPartition| {
+        // A subscribed topic that the user is not authorized to describe is reported as unavailable instead.
+        let is_unauthorized = |at: &TopicPartition| {
             network.metadata.errors.get(at.topic.as_str()) == Some(&ErrorCode::TopicAuthorizationFailed)
         };
         if let Some(error) =
-            error.filter(|error| !error.is_authorization_error() || self.assigned.keys().any(is_refused))
+            error.filter(|error| !error.is_authorization_error() || self.assigned.keys().any(is_unauthorized))
         {
             self.report(ConsumeError::Other(error));
         }

@@ -128,9 +128,9 @@ impl RdConsumer {
         if self.queue.iter().any(is_same) {
             return;
         }
-        let is_refusal = matches!(&error, ConsumeError::Other(error) if error.is_authorization_error());
+        let is_unauthorized = matches!(&error, ConsumeError::Other(error) if error.is_authorization_error());
         if let Some(reported) =
-            self.refusals.as_mut().filter(|_| is_refusal || matches!(error, ConsumeError::FetchRefused(..)))
+            self.reported_authorization_errors.as_mut().filter(|_| is_unauthorized || matches!(error, ConsumeError::FetchRefused(..)))
         {
             if reported.contains(&error) {
                 return;
@@ -185,9 +185,9 @@ impl RdConsumer {
                 ErrorCode::None => {
                     let still_applies = |error: &ConsumeError| match error {
                         ConsumeError::FetchRefused(at, _) => at.partition != fetched.partition,
-                        _ => self.core.coordinator.refusal.is_some(),
+                        _ => self.core.coordinator.authorization_error.is_some(),
                     };
-                    self.refusals.iter_mut().for_each(|reported| reported.retain(still_applies));
+                    self.reported_authorization_errors.iter_mut().for_each(|reported| reported.retain(still_applies));
                     self.core.buffered.push_back(fetched);
                 }
                 ErrorCode::TopicAuthorizationFailed => {

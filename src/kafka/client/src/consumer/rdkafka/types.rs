@@ -106,9 +106,10 @@ pub enum ConsumeError {
     NoCommittedOffset(TopicPartition),
     /// The position is out of range on the given broker, and `auto.offset.reset` is `error`.
     OutOfRange(PartitionOffset, i32),
-    /// The user may not read the partition from the given broker. The consumer retries.
+    /// The user is not authorized to read the partition from the given broker. The consumer retries.
     FetchRefused(PartitionOffset, i32),
-    /// The user may not describe the topic, so the named group's committed offset is unknown. The partition stops.
+    /// The user is not authorized to describe the topic, so the named group's committed offset is unknown. The consumer stops
+    /// fetching the partition.
     OffsetFetchRefused(TopicPartition, String),
     /// The application exceeded `max.poll.interval.ms` by this many milliseconds.
     MaxPollExceeded(u64),

@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 /// The protocol name of Kafka's `StreamsPartitionAssignor`.
 pub(crate) const ASSIGNOR_NAME: &str = "stream";
 
-/// What the leader knows about a member. Both fields are empty if its subscription is malformed.
+/// A member's subscription, as passed to the leader's assignor. Both fields are empty if it is malformed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AssignorSubscription {
     /// The partitions that the member still owns.

@@ -37,8 +37,8 @@ pub enum RebalanceStep {
 #[derive(Clone, Debug, Default)]
 pub(super) struct StreamsMember {
     step: Option<RebalanceStep>,
-    /// The last generation or member epoch that the member reached. It outlasts a fence, because the coordinator can take a
-    /// transactional commit without a generation for that of a standalone consumer, and accept it.
+    /// The last generation or member epoch that the member reached. It is retained after the member is fenced. Without a
+    /// generation, a transactional commit would look like a standalone consumer's, and the coordinator could accept it.
     pub(super) group_metadata: Option<ConsumerGroupMetadata>,
     /// The process ID and the topology, under the streams protocol.
     process: Option<(String, Topology)>,
