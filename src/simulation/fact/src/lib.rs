@@ -1,5 +1,5 @@
-//! Typed events that brokers and controllers report. The event log, the ledger, lessons and the servers' own logs read
-//! them.
+//! Typed events (*facts*) that servers and clients report. The event log, the ledger, lessons and the servers' own logs
+//! read them.
 //!
 //! Code reads a fact's fields. Its `Display` text is only for people and is never parsed.
 
@@ -34,7 +34,7 @@ use std::fmt::{Display, Formatter, Result};
 #[allow(deprecated)]
 pub use crate::compat::{Because, Missed, Stored};
 
-/// An event in a broker or a controller.
+/// An event in a broker, a controller or a group member.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fact {
     /// An event about a replica on the reporting broker.

@@ -1,4 +1,4 @@
-//! Events that a broker reports about its replicas. Their text must match the recordings.
+//! Events that a broker reports about its replicas.
 
 use super::{PartitionName, join_ids};
 use crate::messages::msg;

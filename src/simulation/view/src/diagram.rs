@@ -22,7 +22,7 @@ pub struct DiagramView {
     /// Details of the programs in [`LabView::ended`], in the same order.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub exited: Vec<ExitedProgram>,
-    /// The connectors and subjects, as places such as `connector:orders`. The one that changed last is last.
+    /// The diagram element names of the connectors and subjects, such as `connector:orders`, ordered by their latest change.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub changed: Vec<String>,
     /// Set on the live page of `ottla serve`.
@@ -53,7 +53,8 @@ pub struct ExitedProgram {
     pub instance: Option<StreamsInstance>,
 }
 
-/// The programs that have played an actor. Unless a field says otherwise, it describes the newest one.
+/// The programs that have run as one of a lesson's actors (the applications in its story). Unless a field says
+/// otherwise, it describes the newest program.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ActorCard {

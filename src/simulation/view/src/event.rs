@@ -141,7 +141,7 @@ pub enum ClientEvent {
     Began,
     /// This topic receives this many records per second.
     Written,
-    /// The client's group consumes this many records per second.
+    /// This group consumes this many records per second.
     Takes,
     /// The client took over this `transactional.id` from another producer.
     TookOver,
@@ -192,7 +192,7 @@ pub enum FaultKind {
     LinkLosesNext { to: i32, segments: u32 },
     /// The disk is full.
     DiskFull,
-    /// Every disk operation fails.
+    /// Writes and flushes on the disk fail.
     DiskFails,
     /// The disk was healed.
     DiskWell,
@@ -300,8 +300,7 @@ pub enum MissedDeadline {
 }
 
 impl EventKind {
-    /// Whether skipping ahead should stop at this event: an election, ISR change, rebalance, fault, data loss or
-    /// rejected write.
+    /// Whether skipping ahead should stop at this event. It skips routine ones, such as registrations and offset commits.
     pub fn is_interesting(&self) -> bool {
         match self {
             EventKind::Other

@@ -1,4 +1,4 @@
-//! The engine's verdict on a learner's progress in a lesson. Terminals, steps and tasks are counted from 0.
+//! The engine's report on a learner's progress in a lesson. Terminals, steps and tasks are counted from 0.
 
 use serde::{Deserialize, Serialize};
 
@@ -41,7 +41,7 @@ pub struct TaskStatus {
     pub mistake: Option<Mistake>,
     /// For a line of input whose program is not running: the command that starts it.
     pub start_first: Option<String>,
-    /// The program that the task is about, if no other one can complete it.
+    /// The program that the task is about, if the task cannot be completed with another one.
     pub subject: Option<String>,
     /// The last attempt will complete a later task of the step.
     pub is_ahead: bool,

@@ -36,7 +36,7 @@ pub enum Load {
         /// The processing time between polls, in microseconds.
         #[serde(default)]
         work_us: u64,
-        /// The virtual time after which it only consumes, in microseconds.
+        /// The virtual time after which it polls without that processing time, in microseconds.
         #[serde(default)]
         until_us: u64,
     },

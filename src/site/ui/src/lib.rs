@@ -47,7 +47,8 @@ impl Page {
         Self::start_with_engine(root, move |request| host(request), engine)
     }
 
-    /// Like [`Page::start`], but `engine` receives the requests for the engine, including those that a [`WindowRequest`] cannot hold.
+    /// Like [`Page::start`], but `engine` receives the requests for the engine, including those that a
+    /// [`WindowRequest`] cannot hold.
     pub fn start_with_engine(
         root: Element,
         host: impl Fn(WindowRequest) + 'static,

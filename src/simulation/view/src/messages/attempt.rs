@@ -1,4 +1,4 @@
-//! Messages about refused attempts at a lesson's task that have changed the cluster.
+//! Messages about *refused* attempts at a lesson's task: commands that failed the task's check but changed the cluster.
 
 use serde::{Deserialize, Serialize};
 
@@ -16,7 +16,7 @@ pub enum AttemptRequest {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum AttemptUpdate {
-    /// Their remaining effects. It follows [`super::LessonUpdate::Progress`].
+    /// The remaining effects of the refused attempts. It follows [`super::LessonUpdate::Progress`].
     Leftovers(Leftovers),
     /// The last reply to [`AttemptRequest::UndoAttempts`]. The task can be tried again.
     AttemptsUndone,
@@ -32,7 +32,7 @@ pub enum Leftovers {
     /// No known effects.
     #[default]
     None,
-    /// The open task was refused, and undoing its attempts loses none of the learner's other work.
+    /// An attempt at the open task was refused, and undoing the attempts loses none of the learner's other work.
     Undoable,
     /// The learner has continued without undoing an attempt, so the step's results may differ from its text.
     Remaining,

@@ -11,7 +11,7 @@ pub enum EditorRequest {
     OpenTab {
         /// Its path from the home directory.
         path: String,
-        /// The step during which a reload opens the editor again.
+        /// The current lesson step. A page reload during this step reopens the editor.
         step: u32,
     },
     /// Saves a file and closes its tab, unless it cannot be written.
@@ -38,7 +38,7 @@ pub enum EditorUpdate {
         /// The step that it was open in.
         step: u32,
     },
-    /// The tabs of a challenge have changed. Its screen draws them beside its views.
+    /// The files that are open in a challenge have changed.
     FileTabs(FileTabs),
 }
 

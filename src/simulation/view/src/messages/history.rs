@@ -54,9 +54,9 @@ pub enum HistoryUpdate {
     Resumed {
         /// The last lines of the terminals.
         terminals: Vec<TerminalChunk>,
-        /// When the learner arrived, in microseconds of virtual time.
+        /// When the lab's setup ended, in microseconds of virtual time.
         began_us: u64,
-        /// When they last typed something or caused a fault.
+        /// When the learner last typed a line or injected a fault.
         last_input_us: u64,
     },
     /// The lab was rewound and is paused. Its terminals are cleared, and their contents follow.

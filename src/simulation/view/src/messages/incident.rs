@@ -1,4 +1,5 @@
-//! Messages about an incident that asks for its cause: its dashboard, its outcome and its debrief. Code is between backticks.
+//! Messages about an incident: a challenge in which the learner repairs a hidden fault and states its cause. In their
+//! texts, code is between backticks.
 
 use super::{CheckOutcome, CheckReport};
 use serde::{Deserialize, Serialize};
@@ -8,7 +9,7 @@ use serde::{Deserialize, Serialize};
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum IncidentRequest {
-    /// The learner has stated the cause or was shown it. If the last check found the repair, this ends the incident.
+    /// The learner has stated the cause or was shown it. If the last check confirmed the repair, this ends the incident.
     ResolveIncident,
 }
 
@@ -17,7 +18,8 @@ pub enum IncidentRequest {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum IncidentUpdate {
-    /// The correct statements of the variant's cause. The window judges them, because the learner's attempts outlast the lab.
+    /// The correct answers about the cause in this variant. The window checks the learner's answers against them,
+    /// because those are saved with the course progress and not with the lab.
     AcceptedStatements(Vec<String>),
     /// The dashboard has changed.
     Dashboard(Box<Dashboard>),
@@ -38,7 +40,7 @@ pub enum IncidentOutcome {
 }
 
 impl CheckReport {
-    /// The outcome of an incident that asks for its cause. Its last requirement is the one about harm.
+    /// The outcome of an incident. The report's last requirement is that no application was harmed.
     pub fn incident_outcome(&self, is_cause_known: bool) -> IncidentOutcome {
         let mut repair = self.requirements.iter().rev().skip(1).flat_map(|requirement| &requirement.runs);
         if !is_cause_known || !self.is_finished() || repair.any(|outcome| *outcome != CheckOutcome::Passed) {

@@ -73,7 +73,7 @@ grouped! {
         Challenge(ChallengeUpdate),
         /// Which problems can be explained.
         Why(WhyUpdate),
-        /// Whether the saved lab fits its lesson.
+        /// Whether the saved lab matches its lesson's revision.
         Revision(RevisionUpdate),
         /// Reopening a saved lab.
         Resume(ResumeUpdate),
@@ -101,8 +101,8 @@ pub enum DiagramUpdate {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum RevisionUpdate {
-    /// The lab that has opened was saved with another revision, so no goals or verdicts follow. [`SessionRequest::Reset`]
-    /// archives it and starts the present one.
+    /// The lab that has opened was saved with another revision, so its goals and tasks are not checked.
+    /// [`SessionRequest::Reset`] archives it and starts the current revision.
     OutdatedLab,
 }
 

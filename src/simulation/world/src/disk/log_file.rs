@@ -3,8 +3,8 @@
 use super::{Content, Disk, DiskChange, extent, file::File};
 
 impl Disk {
-    /// Appends lines to a log file. When the file exceeds `max_bytes`, it is trimmed to the newest lines that fit in `max_bytes
-    /// / 2`.
+    /// Appends lines to a log file. When the file exceeds `max_bytes`, it is trimmed to the newest lines that fit in
+    /// `max_bytes / 2`.
     ///
     /// An ordinary file at this path is the user's data, and is left alone unless it is empty.
     pub fn append_log(&mut self, path: &str, lines: &str, max_bytes: u64) {

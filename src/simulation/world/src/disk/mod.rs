@@ -229,7 +229,8 @@ impl Disk {
         Ok(())
     }
 
-    /// Takes the paths and data that were truncated or removed since the last call. Each entry has at most `MAX_REPORTED_BYTES` bytes.
+    /// Takes the paths and data that were truncated or removed since the last call. Each entry has at most
+    /// `MAX_REPORTED_BYTES` bytes.
     pub(crate) fn take_truncations(&mut self) -> Vec<(Arc<str>, Bytes)> {
         std::mem::take(&mut self.truncations)
     }

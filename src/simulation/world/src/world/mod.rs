@@ -128,7 +128,7 @@ pub struct World {
     ids: Ids,
     hosts: Vec<Host>,
     budget: Option<DiskBudget>,
-    /// The host and port behind each port of `localhost`.
+    /// The host and port that each `localhost` port is routed to.
     ports: Ports,
     listeners: Listeners,
     containers: Containers,

@@ -112,7 +112,7 @@ impl World {
         }
     }
 
-    /// Starts a connection from host `from` to a port of host `to` by sending a SYN.
+    /// Starts a connection from host `from` to the route's host and port by sending a SYN.
     pub(super) fn open(&mut self, pid: Pid, from: HostId, id: ConnectionId, route: Route) {
         let Route { host: to, interface, port } = route;
         let endpoint = |host, pid| Endpoint {

@@ -226,7 +226,7 @@ impl World {
         }
     }
 
-    /// Closes the pipes that an exiting process reads other than standard input.
+    /// Closes the pipes, other than standard input, that an exiting process reads.
     pub(super) fn close_read_pipes(&mut self, pid: Pid) {
         for pipe in self.pipes.values_mut() {
             if pipe.reader == Some(PipeReader { pid, as_stdin: false }) {

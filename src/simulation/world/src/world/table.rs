@@ -135,10 +135,10 @@ impl World {
             slot.backlog.push_back(input);
             return;
         }
-        let first = input == Input::Start;
+        let is_start = input == Input::Start;
         slot.started = true;
         self.run(pid, input);
-        if first {
+        if is_start {
             self.deliver_backlog(pid);
         }
     }

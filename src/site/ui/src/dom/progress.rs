@@ -41,7 +41,7 @@ pub fn export(progress: &Progress) {
     }
 }
 
-/// Adds an exported file to this progress and saves the result. Returns `None` for any other file.
+/// Adds an exported file to this progress and saves the result. Returns `None` if the text is not a progress export.
 pub fn import(progress: &Progress, text: &str) -> Option<Progress> {
     import_json(&encode(progress), text).ok()?.then(|| merged(progress))?
 }

@@ -39,10 +39,10 @@ fn replica<'a>(snapshot: &'a ClusterSnapshot, id: i32, topic: &str, partition: i
 
 /// The movements between two consecutive views.
 pub fn motions(before: &ClusterSnapshot, now: &ClusterSnapshot) -> Vec<Motion> {
-    let mut all = Vec::new();
+    let mut motions = Vec::new();
     let elapsed_us = now.now_us.saturating_sub(before.now_us);
     if elapsed_us == 0 || now.now_us < before.now_us {
-        return all;
+        return motions;
     }
     for topic in now.topics.iter().filter(|topic| !topic.internal) {
         for row in &topic.partitions {
@@ -69,7 +69,7 @@ pub fn motions(before: &ClusterSnapshot, now: &ClusterSnapshot) -> Vec<Motion> {
             let sole = sole_producer(now, &topic.name);
             for (index, cell) in written.filter(|cell| new_offsets.contains(&cell.offset)).enumerate() {
                 let producer = cell.writer.or(sole);
-                all.extend(producer.map(|producer| Motion { producer: Some(producer), ..motion(cell.offset, index) }));
+                motions.extend(producer.map(|producer| Motion { producer: Some(producer), ..motion(cell.offset, index) }));
             }
             let phase_of = |offset: i64| u32::from(new_offsets.contains(&offset));
             for id in row.replicas.iter().copied().filter(|id| *id != leader) {
@@ -80,7 +80,7 @@ pub fn motions(before: &ClusterSnapshot, now: &ClusterSnapshot) -> Vec<Motion> {
                 };
                 let replicated =
                     new.cells.iter().filter(|cell| cell.offset >= old.log_end_offset).take(MAX_MOVING).enumerate();
-                all.extend(replicated.map(|(index, cell)| Motion {
+                motions.extend(replicated.map(|(index, cell)| Motion {
                     follower: Some(id),
                     phase: phase_of(cell.offset),
                     ..motion(cell.offset, index)
@@ -94,7 +94,7 @@ pub fn motions(before: &ClusterSnapshot, now: &ClusterSnapshot) -> Vec<Motion> {
                 let Some((from, to)) = earlier.and_then(|earlier| at(earlier)).zip(at(client)) else { continue };
                 let read =
                     new.cells.iter().filter(|cell| (from..to).contains(&cell.offset)).take(MAX_MOVING).enumerate();
-                all.extend(read.map(|(index, cell)| Motion {
+                motions.extend(read.map(|(index, cell)| Motion {
                     consumer: Some(client.pid),
                     phase: phase_of(cell.offset),
                     ..motion(cell.offset, index)
@@ -102,7 +102,7 @@ pub fn motions(before: &ClusterSnapshot, now: &ClusterSnapshot) -> Vec<Motion> {
             }
         }
     }
-    all
+    motions
 }
 
 fn sole_producer(snapshot: &ClusterSnapshot, topic: &str) -> Option<u32> {

@@ -1,4 +1,4 @@
-//! Finds the padding that a table can do without. Kafka's tools pad columns generously, which pushes the later ones out of view.
+//! Finds the surplus padding in a table. Kafka's tools pad columns generously, which pushes the later ones out of view.
 
 use std::ops::Range;
 

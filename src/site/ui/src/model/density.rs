@@ -10,7 +10,7 @@ pub const MAX_ROWS: usize = 400;
 pub enum Density {
     /// Each replica with its latest records.
     Strips,
-    /// Each replica as a row of text and a bar.
+    /// Each replica as a row with its name and offsets.
     Rows,
     /// Each topic as one row with counts.
     Topics,

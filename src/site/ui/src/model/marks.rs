@@ -54,7 +54,7 @@ impl Marks {
         let mut marks = self.clone();
         marks.has_actors |= !snapshot.actors.is_empty();
         for key in keys {
-            // A lesson can turn a value into a key. It is still the same thing, so it keeps its colour.
+            // A key that appeared earlier as a value keeps that value's colour, as when a lesson re-keys its records.
             let as_value = self.values.iter().position(|value| value == key).filter(|_| marks.has_actors);
             let rank = as_value.unwrap_or(marks.keys.len()) as u64 % key_color::HUES;
             marks.keys.entry(key.clone()).or_insert(rank);

@@ -12,7 +12,7 @@ const MAX_KEY_CHARS: usize = 12;
 
 /// A short label from a value's first field: `order=7 customer=ada` becomes "order 7".
 pub fn label(value: &str) -> String {
-    let first = |text: &str| {
+    let key_value = |text: &str| {
         let (name, rest) = text.split_once('=')?;
         let is_name = !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_' || !c.is_ascii());
         let (value, _) = rest.split_once(' ')?;
@@ -24,7 +24,7 @@ pub fn label(value: &str) -> String {
         let end = value.find(['"', ',', '}']).unwrap_or(value.len());
         Some(format!("{name} {}", &value[..end]))
     };
-    truncate(&first(value).or_else(|| json(value)).unwrap_or_else(|| value.to_owned()), MAX_LABEL_CHARS)
+    truncate(&key_value(value).or_else(|| json(value)).unwrap_or_else(|| value.to_owned()), MAX_LABEL_CHARS)
 }
 
 /// The label for a record's value. If the first JSON field repeats the key, the second field is used.

@@ -172,12 +172,12 @@ impl LessonSteps {
 
     /// Whether a step ends with a question whose outcome is shown by a later step's task. Its explanation is deferred to that step.
     pub fn defers_question(&self, at: usize) -> bool {
-        let ends_with_it = self.steps.get(at).is_some_and(|step| {
+        let ends_with_question = self.steps.get(at).is_some_and(|step| {
             let last = step.pieces.iter().rfind(|piece| piece.is_action() || piece.is_result());
             last.is_some_and(Piece::is_question) && step.head.goals.is_empty()
         });
         let mut later = self.steps.iter().skip(at + 1).flat_map(|step| &step.pieces);
-        ends_with_it && later.find(|piece| piece.is_action()).is_some_and(Piece::is_task)
+        ends_with_question && later.find(|piece| piece.is_action()).is_some_and(Piece::is_task)
     }
 
     /// The question that an earlier step ended with, if its explanation is deferred to step `at` or a later one.
@@ -219,11 +219,11 @@ impl Step {
         if let Some(open) = self.pieces.iter().position(|piece| !step_progress.is_done(piece)) {
             return &self.pieces[..=open];
         }
-        let has_goals = self.head.goals.iter().all(|goal| step_progress.is_reached(goal));
+        let are_goals_met = self.head.goals.iter().all(|goal| step_progress.is_reached(goal));
         let after = self.pieces.iter().rposition(|piece| piece.is_action()).map_or(0, |last| last + 1);
         let is_result =
             |piece: &Piece| matches!(&piece.block, Block::Look { place, .. } if !place.as_str().starts_with("mark:"));
-        let result = self.pieces[after..].iter().position(is_result).filter(|_| !has_goals && after > 0);
+        let result = self.pieces[after..].iter().position(is_result).filter(|_| !are_goals_met && after > 0);
         &self.pieces[..result.map_or(self.pieces.len(), |result| after + result)]
     }
 

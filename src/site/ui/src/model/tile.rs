@@ -69,7 +69,7 @@ impl Tile {
 mod tests {
     use super::*;
 
-    fn shown(key: Option<&str>, value: &str, tiles: &str) -> (Option<String>, String) {
+    fn heading_and_text(key: Option<&str>, value: &str, tiles: &str) -> (Option<String>, String) {
         let record = RecordCell { key: key.map(str::to_owned), value: Some(value.to_owned()), ..RecordCell::default() };
         let tile = Tile::new(&record, tiles);
         (tile.heading, tile.text)
@@ -79,11 +79,11 @@ mod tests {
     fn a_step_chooses_the_field() {
         let pair = |heading: &str, text: &str| (Some(heading.to_owned()), text.to_owned());
         let message = "message=1 antispam=2 spam=93";
-        assert_eq!(shown(Some("ada"), message, ""), pair("ada", "message 1"));
-        assert_eq!(shown(Some("ada"), message, "spam"), pair("spam", "93"));
-        assert_eq!(shown(None, r#"{"id": 1, "spam": "7"}"#, "spam"), pair("spam", "7"));
-        assert_eq!(shown(Some("ada"), message, "key"), (None, "ada".to_owned()));
-        assert_eq!(shown(Some("ada"), "tea", "value"), (None, "tea".to_owned()));
-        assert_eq!(shown(Some("comet"), "6", "film"), pair("comet", "6"));
+        assert_eq!(heading_and_text(Some("ada"), message, ""), pair("ada", "message 1"));
+        assert_eq!(heading_and_text(Some("ada"), message, "spam"), pair("spam", "93"));
+        assert_eq!(heading_and_text(None, r#"{"id": 1, "spam": "7"}"#, "spam"), pair("spam", "7"));
+        assert_eq!(heading_and_text(Some("ada"), message, "key"), (None, "ada".to_owned()));
+        assert_eq!(heading_and_text(Some("ada"), "tea", "value"), (None, "tea".to_owned()));
+        assert_eq!(heading_and_text(Some("comet"), "6", "film"), pair("comet", "6"));
     }
 }

@@ -173,7 +173,7 @@ impl State {
     fn settings_action(&mut self, action: &Action) -> Vec<Effect> {
         match action {
             Action::Theme(theme) => self.settings.theme = *theme,
-            Action::EnableShortcuts(keys) => self.settings.shortcuts = *keys,
+            Action::EnableShortcuts(is_enabled) => self.settings.shortcuts = *is_enabled,
             Action::Dismiss(page_notice) => {
                 self.notices.dismiss(page_notice);
                 return Vec::new();

@@ -90,7 +90,7 @@ impl State {
         let ignores_input = !self.terminals.all.get(terminal)?.queue.running()?.reads;
         let may_be_next_line = command.contains('\n') && !line.contains('\n');
         self.task_terminal().filter(|_| {
-            ignores_input && !may_be_next_line && program(line).is_some_and(|it| program(command) == Some(it))
+            ignores_input && !may_be_next_line && program(line).is_some_and(|typed| program(command) == Some(typed))
         })
     }
 
@@ -130,7 +130,7 @@ impl State {
             .filter(|task_terminal| matches!(next, Action::Run { terminal, .. } if terminal == *task_terminal));
         let mut effects = self.apply(next);
         if let Some(busy) = task_terminal.filter(|task_terminal| {
-            self.terminals.all.get(*task_terminal).is_some_and(|it| it.queue.running().is_some())
+            self.terminals.all.get(*task_terminal).is_some_and(|terminal| terminal.queue.running().is_some())
         }) {
             effects.extend(self.apply(Action::Interrupt(busy)));
         }

@@ -104,7 +104,7 @@ impl State {
     /// Whether the chosen statement was checked, and was wrong.
     pub fn is_statement_refused(&self) -> bool {
         let incident = &self.challenge.incident;
-        incident.statement().is_some_and(|it| self.statements().contains(&it) && !incident.accepted.contains(&it))
+        incident.statement().is_some_and(|chosen| self.statements().contains(&chosen) && !incident.accepted.contains(&chosen))
     }
 
     /// Whether the learner once fixed the open variant but harmed an application in doing so. The debrief revealed the
@@ -120,7 +120,7 @@ impl State {
     pub(super) fn check_statement(&mut self) -> Vec<Effect> {
         self.challenge.incident.is_picking = false;
         let new =
-            self.challenge.incident.statement().filter(|it| !self.statements().contains(it) && !self.is_cause_known());
+            self.challenge.incident.statement().filter(|chosen| !self.statements().contains(chosen) && !self.is_cause_known());
         let (Some(statement), Some(number), Some(progress)) =
             (new, self.challenge.number(), self.lesson_progress_mut())
         else {

@@ -241,7 +241,7 @@ impl State {
         let Some(piece) = pieces.find(|piece| piece.is_task() && !self.step_progress().is_done(piece)) else {
             return Vec::new();
         };
-        let is_busy = |index: usize| self.terminals.all.get(index).is_some_and(|it| it.queue.running().is_some());
+        let is_busy = |index: usize| self.terminals.all.get(index).is_some_and(|terminal| terminal.queue.running().is_some());
         let wanted = match piece.block {
             Block::Find { given: CommandHint::Words(_), .. } => self.task_terminal(),
             Block::Run { .. } | Block::Find { .. } => {
@@ -249,8 +249,8 @@ impl State {
             }
             _ => None,
         };
-        let number = Some((piece.number, self.task_terminal()));
-        let is_new = std::mem::replace(&mut self.step_state.selected_for, number) != number;
+        let selection = Some((piece.number, self.task_terminal()));
+        let is_new = std::mem::replace(&mut self.step_state.selected_for, selection) != selection;
         let Some(wanted) = wanted.filter(|_| is_new && self.quote().is_none()) else { return Vec::new() };
         // Opening a terminal is an input, which would start a new run from an earlier moment or a shared link.
         let may_open = self.timeline.rewind.is_none() && !self.is_shared_run() && self.terminals.is_open();

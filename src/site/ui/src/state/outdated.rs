@@ -20,14 +20,14 @@ impl State {
     /// In an outdated lab, refuses an action that changes the step or checks a solution, and offers the new version
     /// again. Returns whether the action was refused.
     pub(super) fn refuse_if_outdated(&mut self, action: &Action) -> bool {
-        let needs_verdict = matches!(
+        let needs_current_revision = matches!(
             action,
             Action::Step(_) | Action::RestartStep | Action::GoBackTo(_) | Action::Challenge(ChallengeAction::Check)
         );
-        if self.is_outdated && needs_verdict {
+        if self.is_outdated && needs_current_revision {
             self.offer_new_version();
         }
-        self.is_outdated && needs_verdict
+        self.is_outdated && needs_current_revision
     }
 
     /// Leaves reading mode when another lab replaces the outdated one.

@@ -78,7 +78,7 @@ impl State {
     /// Starts a new lab at the first step. For a restored lab, the engine reports the step.
     pub(super) fn handle_lab_opened(&mut self, restored: bool) -> Vec<Effect> {
         let Some(lesson) = self.lesson.clone() else { return Vec::new() };
-        // A learner who advanced while the cluster was starting stays where they are.
+        // Keep a step that the learner opened while the cluster was starting.
         let has_advanced = std::mem::take(&mut self.advanced_during_startup);
         let mut effects = Vec::new();
         if restored {

@@ -57,10 +57,10 @@ impl State {
         let visible =
             self.open_step().filter(|_| !self.all_steps).map_or(&[][..], |step| step.visible_pieces(step_progress));
         let first = visible.iter().rposition(|piece| piece.is_task() && step_progress.is_done(piece)).unwrap_or(0);
-        let is_true = |piece: &Piece| {
+        let condition_holds = |piece: &Piece| {
             piece.condition.is_none_or(|number| self.status.results.iter().any(|(shown, _)| *shown == number))
         };
-        (first..visible.len()).filter(|at| visible[*at].place().is_some() && is_true(&visible[*at])).collect()
+        (first..visible.len()).filter(|at| visible[*at].place().is_some() && condition_holds(&visible[*at])).collect()
     }
 
     /// The index of the marked sentence: the one that the learner chose, or else the last.

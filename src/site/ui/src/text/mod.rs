@@ -1,4 +1,4 @@
-//! The page's text. The wording lives in `messages/en/ui`; these modules choose a message and supply its arguments.
+//! The page's text. The wording is in `messages/en/ui`; these modules choose a message and supply its arguments.
 
 pub mod assignments;
 pub mod cluster;

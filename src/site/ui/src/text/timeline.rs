@@ -289,8 +289,8 @@ fn fault_kind(fault: &Fault) -> (Kind, String) {
         | FaultKind::ClockOff { ms: 0 } => Kind::NodeHealed,
         _ => Kind::Paused,
     };
-    let is_of_node = fault.pid.is_none() && !matches!(kind, Kind::LinkFault | Kind::LinkHealed);
-    (kind, if is_of_node { fault.node.to_string() } else { String::new() })
+    let is_node_fault = fault.pid.is_none() && !matches!(kind, Kind::LinkFault | Kind::LinkHealed);
+    (kind, if is_node_fault { fault.node.to_string() } else { String::new() })
 }
 
 /// The mark for the most important change, ranked as in the event's text: leaders, then ISRs, then the rest.
@@ -353,15 +353,15 @@ mod tests {
             isr: vec![2],
         });
         let second = 1_000_000;
-        let acks = "kafka-console-producer.sh --bootstrap-server localhost:9092 --topic tips";
-        let chosen = LabInput::Node { node: 1, action: NodeAction::Kill };
+        let command = "kafka-console-producer.sh --bootstrap-server localhost:9092 --topic tips";
+        let kill = LabInput::Node { node: 1, action: NodeAction::Kill };
         let entries = [
-            typed(second, 0, acks, false),
+            typed(second, 0, command, false),
             typed(2 * second, 0, "one euro", true),
             typed(3 * second, 2, "fault link 1 2 cut", false),
             event_entry(3 * second + 9, None, fault(1, FaultKind::LinkCut { to: 2 })),
             event_entry(3 * second + 9, None, fault(2, FaultKind::LinkCut { to: 1 })),
-            TimelineEntry { at_us: 5 * second, what: TimelineEvent::Did { input: chosen, reads: false } },
+            TimelineEntry { at_us: 5 * second, what: TimelineEvent::Did { input: kill, reads: false } },
             event_entry(5 * second, None, fault(1, FaultKind::Killed)),
             event_entry(
                 6 * second,

@@ -42,8 +42,8 @@ impl KeyRouter {
         }
     }
 
-    /// The action for a key press. Text needs none: the terminal is focused, and the browser inserts the character
-    /// there.
+    /// The action for a key press. A printable character usually has none: this focuses the terminal, and the browser
+    /// inserts the character there.
     pub fn handle_key(&self, event: &KeyboardEvent) -> Option<Action> {
         // Match the physical key, because Alt produces a different character on some layouts.
         if event.alt_key() && !event.ctrl_key() && !event.meta_key() && event.code() == "KeyP" {

@@ -32,7 +32,7 @@ pub struct Terminal {
 }
 
 impl Terminal {
-    /// Whether it has more than a prompt, or the user has asked for it.
+    /// Whether it has output or queued input, or the user has opened its tab.
     pub fn is_used(&self) -> bool {
         self.has_tab || self.buffer.completed_lines() > 0 || !self.queue.is_empty()
     }

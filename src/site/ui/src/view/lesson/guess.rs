@@ -40,7 +40,7 @@ fn submitted_answer(state: &State, piece: &Piece) -> Option<u32> {
     state.step_progress().progress?.answers.get(&piece.number).copied()
 }
 
-/// The learner's guess and, once it has been tested, what happened.
+/// The learner's prediction. With `is_tested`, which means that the step has shown the result, also the correct answer.
 pub fn verdict(state: &State, piece: &Piece, is_tested: bool) -> Html {
     let key = format!("guess {}", piece.number);
     let (Block::Predict { question, answers, correct, .. }, Some(guess)) =

@@ -33,7 +33,7 @@ pub struct SentenceProps {
     /// Whether its place gets the ring.
     pub is_marked: bool,
     /// Whether it has a `:::when` condition that holds. It is then shown even if its place is not drawn.
-    pub is_true: bool,
+    pub condition_holds: bool,
     /// Called when the learner asks to see its place.
     pub on_choose: Callback<()>,
 }
@@ -50,7 +50,7 @@ pub fn Sentence(props: &SentenceProps) -> Html {
     });
     let kind = props.place.as_str().split(':').next().unwrap_or_default();
     let must_exist = matches!(kind, "record" | "end" | "lane" | "topic" | "copy" | "rack" | "disk" | "metric");
-    let is_shown = is_drawn || props.is_true || kind == "output" || (*is_late && must_exist);
+    let is_shown = is_drawn || props.condition_holds || kind == "output" || (*is_late && must_exist);
     use_effect_with((is_shown && props.is_marked, node.clone()), |(is_new, node)| {
         let has_begun = |node: &Element| *is_new && matches!(node.closest(".has-begun"), Ok(Some(_)));
         node.cast::<Element>().filter(has_begun).iter().for_each(dom::scroll_into_view);

@@ -88,7 +88,7 @@ fn sentence(
         _ => Html::default(),
     };
     html! {
-        <Sentence key={index} {place} {text} {why} is_marked={marked == Some(index)} is_true={piece.condition.is_some()}
+        <Sentence key={index} {place} {text} {why} is_marked={marked == Some(index)} condition_holds={piece.condition.is_some()}
             on_choose={dispatch.reform(move |()| Action::InStep(StepAction::MarkSentence(index)))} />
     }
 }

@@ -75,7 +75,7 @@ pub fn stepper(state: &State, dispatch: &Callback<Action>) -> Html {
     }
 }
 
-/// The action that undoes the last input, if there is one.
+/// The menu item that undoes the last input, if there is one.
 pub fn undo_item(state: &State, dispatch: &Callback<Action>) -> Html {
     let undo = dispatch.reform(|_| Action::Timeline(TimelineAction::Undo));
     html! { if state.timeline.last_undoable(state.at_us()).is_some() { { item(msg!(stepper_undo), "", None, undo) } } }

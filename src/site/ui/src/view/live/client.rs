@@ -21,9 +21,9 @@ pub(super) fn details(snapshot: &ClusterSnapshot, pid: u32, send: &Callback<Mess
         (msg!(live_library), Some(client.software.clone())),
         (
             msg!(live_producer_id_label),
-            producer.and_then(|it| it.producer).map(|(id, epoch)| msg!(live_id_and_epoch, id, epoch)),
+            producer.and_then(|row| row.producer).map(|(id, epoch)| msg!(live_id_and_epoch, id, epoch)),
         ),
-        (msg!(live_transactional_id), producer.and_then(|it| it.transaction.clone()).map(|(id, _)| id)),
+        (msg!(live_transactional_id), producer.and_then(|row| row.transaction.clone()).map(|(id, _)| id)),
         (msg!(live_topics), Some(card.writes.join(", "))),
         (msg!(live_connected_to), producer.map(|_| list(&card.connected_to))),
         (msg!(live_group), group.map(|group| msg!(live_group_and_protocol, group = group.id, protocol = group.kind))),
@@ -33,7 +33,7 @@ pub(super) fn details(snapshot: &ClusterSnapshot, pid: u32, send: &Callback<Mess
         (msg!(live_isolation), card.reads_committed.then(|| "read_committed".to_owned())),
     ];
     let rows =
-        rows.into_iter().filter_map(|(name, value)| Some((name, Html::from(value.filter(|it| !it.is_empty())?))));
+        rows.into_iter().filter_map(|(name, value)| Some((name, Html::from(value.filter(|text| !text.is_empty())?))));
     Some(html! {
         <>
             { definition_list(rows) }

@@ -88,7 +88,7 @@ fn cluster(state: &State, dispatch: &Callback<Action>) -> Html {
     }
 }
 
-/// The action that maximizes a pane, or shows all panes again.
+/// The menu item that maximizes a pane, or shows all panes again.
 pub fn maximize_item(state: &State, pane: Pane, dispatch: &Callback<Action>) -> Html {
     let is_maximized = state.layout.maximized == Some(pane);
     let label = if is_maximized { text::restore(pane) } else { text::maximize(pane) };

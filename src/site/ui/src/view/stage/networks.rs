@@ -64,8 +64,8 @@ fn endpoint(card: &ContainerCard, listener: &ListenerRow) -> String {
 /// The endpoint name of the listener that is currently bound to an address's port, in the container `host` if there is
 /// one with that name.
 fn listener_at(view: &NetworkView, host: &str, port: &str) -> Option<String> {
-    let is_name = view.brokers.iter().any(|card| card.name == host);
-    view.brokers.iter().filter(|card| !is_name || card.name == host).find_map(|card| {
+    let is_container_name = view.brokers.iter().any(|card| card.name == host);
+    view.brokers.iter().filter(|card| !is_container_name || card.name == host).find_map(|card| {
         let listener = card.listeners.iter().find(|listener| listener.bound.rsplit(':').next() == Some(port))?;
         Some(endpoint(card, listener))
     })
@@ -75,19 +75,19 @@ fn address(cx: &SceneContext<'_>, view: &NetworkView, route: &ClientRoute, row: 
     let (host, port) = row.address.rsplit_once(':').unwrap_or_default();
     let is_controller =
         || cx.snapshot.controllers.iter().any(|card| card.pid.is_some() && card.port.to_string() == port);
-    let nowhere = || Some(String::new());
+    let no_listener = || Some(String::new());
     let (class, status, target) = match row.status {
         AddressStatus::Untried => ("muted", msg!(diagram_network_untried), None),
         AddressStatus::Listening => match listener_at(view, host, port) {
-            None if !is_controller() => ("is-failed", msg!(diagram_network_closed), nowhere()),
+            None if !is_controller() => ("is-failed", msg!(diagram_network_closed), no_listener()),
             listener => ("is-reached", msg!(diagram_network_reached), listener),
         },
         AddressStatus::Refused => {
             // In a container, `localhost` leads back to that container.
             let own = route.container.clone().filter(|_| matches!(host, "localhost" | "127.0.0.1"));
-            ("is-failed", msg!(diagram_network_refused), own.or_else(nowhere))
+            ("is-failed", msg!(diagram_network_refused), own.or_else(no_listener))
         }
-        AddressStatus::UnknownHost => ("is-failed", msg!(diagram_network_unknown_host), nowhere()),
+        AddressStatus::UnknownHost => ("is-failed", msg!(diagram_network_unknown_host), no_listener()),
     };
     html! { <p><code>{ &row.address }</code><strong {class} data-to={target}>{ status }</strong></p> }
 }

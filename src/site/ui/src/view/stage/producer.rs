@@ -32,8 +32,8 @@ fn producer_internals(cx: &SceneContext<'_>, client: &ClientCard, producer: &Pro
     let (buffered, in_flight) = (sum(|row| row.waiting), sum(|row| row.in_flight));
     let attempts = producer.partitions.iter().map(|row| row.attempts).max().unwrap_or(0);
     let batches = producer.partitions.iter().flat_map(|row| &row.filled_percent).take(MAX_BATCHES);
-    let section = |number: u32, title: &'static str, is_full: bool, place: &'static str, body: Html| {
-        html! { <div class={is_full.then_some("is-full")} data-place={is_full.then_some(place)}><h3>{ number }{ " " }{ title }</h3>{ body }</div> }
+    let section = |number: u32, title: &'static str, is_marked: bool, place: &'static str, body: Html| {
+        html! { <div class={is_marked.then_some("is-full")} data-place={is_marked.then_some(place)}><h3>{ number }{ " " }{ title }</h3>{ body }</div> }
     };
     let history = cx.snapshot.producers.iter().find(|history| history.pid == client.pid);
     let sparkline = |title: &'static str, points: &[(u64, Option<i64>)], unit: &'static str| {

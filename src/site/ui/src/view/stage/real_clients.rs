@@ -68,7 +68,7 @@ pub fn decorate_record(
     if live.deduplicated == Some((format!("{topic}-{partition}"), offset)) {
         (style.class, style.status) = (classes!(style.class, "is-deduplicated"), msg!(live_deduplicated).to_owned());
     } else if duplicates
-        .any(|it| it.topic == topic && it.partition == partition && has_offset(it.first_offset, it.records))
+        .any(|row| row.topic == topic && row.partition == partition && has_offset(row.first_offset, row.records))
     {
         (style.class, style.status) = (classes!(style.class, "is-repeated"), msg!(live_duplicate).to_owned());
     } else if committed(cx, topic, partition).is_some_and(|committed| offset < committed) {

@@ -64,7 +64,7 @@ impl<'a> Replicas<'a> {
         self.ids.iter().filter_map(|id| self.log(*id)).flat_map(|log| log.cells.iter().map(move |record| (log, record)))
     }
 
-    /// How a record is drawn on a broker.
+    /// How a record is drawn on broker `id`. Pass -1 if the broker does not matter.
     fn record_style(&self, id: i32, log: &ReplicaStrip, record: &RecordCell) -> RecordStyle {
         let offset = record.offset;
         if log.diverges_at.is_some_and(|at| offset >= at) {
@@ -207,7 +207,7 @@ impl<'a> Replicas<'a> {
     /// The row of one replica.
     fn replica(&self, (line, id): (usize, i32), offsets: &[i64]) -> Html {
         let end = self.leader.map(|leader| leader.log_end_offset);
-        let at = |offset: &i64| {
+        let offset_cell = |offset: &i64| {
             let log = self.log(id);
             match log.zip(log.and_then(|log| log.cells.iter().find(|cell| cell.offset == *offset))) {
                 Some((log, record)) => record_tile(self.cx, &self.name, record, self.record_style(id, log, record)),
@@ -237,7 +237,7 @@ impl<'a> Replicas<'a> {
         );
         html! {
             <div key={id} {class} data-copy={id.to_string()} data-place={self.cx.is_staged().then(|| self.place(id))}
-                ~style={format!("grid-row: {}", line + 1)}>{ self.row_label(id) }{ for offsets.iter().map(at) }</div>
+                ~style={format!("grid-row: {}", line + 1)}>{ self.row_label(id) }{ for offsets.iter().map(offset_cell) }</div>
         }
     }
 
@@ -276,7 +276,7 @@ impl<'a> Replicas<'a> {
 
     /// The row of offsets, with the positions and committed offsets of consumers.
     fn axis(&self, offsets: &[i64]) -> Html {
-        let at = |offset: &i64| {
+        let offset_cell = |offset: &i64| {
             let record = self.leader.and_then(|leader| leader.cells.iter().find(|cell| cell.offset == *offset));
             let label = match record.filter(|_| self.cx.shows_mark(Mark::Epochs)) {
                 Some(record) => msg!(diagram_offset_and_epoch, offset, epoch = record.leader_epoch),
@@ -285,7 +285,7 @@ impl<'a> Replicas<'a> {
             let flags = offset_flags(self.cx, self.topic, self.row.partition, |at| at == *offset);
             html! { <span class="place"><small>{ label }</small>{ flags }</span> }
         };
-        html! { <div class="replica is-axis"><small>{ msg!(diagram_offset) }</small>{ for offsets.iter().map(at) }</div> }
+        html! { <div class="replica is-axis"><small>{ msg!(diagram_offset) }</small>{ for offsets.iter().map(offset_cell) }</div> }
     }
 
     /// The line at the high watermark, or at the last stable offset while a transaction is open. `x` locates an offset.

@@ -204,7 +204,7 @@ fn selection(dispatch: &Callback<Action>, index: usize) -> (Callback<FocusEvent>
     )
 }
 
-/// The command that runs in a terminal, for its header.
+/// The name of the running tool or main class, or the idle label, for a terminal's header.
 fn status(terminal: &Terminal) -> String {
     match terminal.queue.running() {
         Some(running) => crate::text::streams::main_class(&running.command)

@@ -127,7 +127,7 @@ fn instruction(content: Html) -> Html {
 /// running it submits the answer. Any other task could give the answer away, so it stays hidden.
 fn question(state: &State, step: &Step, piece: &Piece, dispatch: &Callback<Action>) -> DockContent {
     let next = step.pieces.iter().skip_while(|other| *other != piece).nth(1);
-    let test = next.filter(|next| {
+    let next_task = next.filter(|next| {
         matches!(next.block, Block::Run { .. } | Block::Type { .. }) && !state.step_progress().is_done(next)
     });
     let submit = PrimaryButton::new(
@@ -135,8 +135,8 @@ fn question(state: &State, step: &Step, piece: &Piece, dispatch: &Callback<Actio
         msg!(dock_submit),
         dispatch.reform(|()| Action::InStep(StepAction::Submit)),
     );
-    let mut content = match test {
-        Some(test) => task::task(state, test, dispatch),
+    let mut content = match next_task {
+        Some(next_task) => task::task(state, next_task, dispatch),
         None if next.is_none() && state.steps.defers_question(state.step()) => {
             DockContent::new(Html::default(), next_step(state, dispatch))
         }
