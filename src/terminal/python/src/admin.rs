@@ -37,7 +37,7 @@ impl PyAdmin {
             .map_err(|error| client_config_error(&error))?
             .with_security(config.security());
         let (pending, responses) = Default::default();
-        Ok(PyAdmin { client, timeout_ms: config.millis("socket.timeout.ms"), started: 0, pending, responses })
+        Ok(PyAdmin { client, timeout_ms: config.unsigned("socket.timeout.ms"), started: 0, pending, responses })
     }
 
     /// The underlying client.

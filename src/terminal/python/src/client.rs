@@ -126,7 +126,7 @@ impl ClientTable {
     /// Creates a client. The arguments are its properties, and whether it has an `error_cb` and a `logger`.
     fn create(&mut self, cx: &mut Context<'_>, cwd: &str, module: &str, args: Args<'_>) -> Result<Progress, Exception> {
         if self.open.len() >= MAX_CLIENTS {
-            self.make_room(cx);
+            self.destroy_unreferenced(cx);
         }
         let is_open =
             |client: &&Client| !matches!(&client.kind, Kind::Consumer(consumer) if consumer.client().is_none());
@@ -154,7 +154,7 @@ impl ClientTable {
             });
         });
         let kind = created.expect("capture_outputs() runs its closure")?;
-        config.warnings().iter().for_each(|(level, fact, text)| log.line(cx, *level, fact, text));
+        config.warnings().iter().for_each(|(level, facility, text)| log.line(cx, *level, facility, text));
         log.forward(cx, outputs);
         self.open.insert(
             id,

@@ -100,13 +100,13 @@ impl Config {
 
     fn set(&mut self, name: &str, value: &str) -> Result<(), Exception> {
         let property = property(name).ok_or_else(|| invalid(support::unknown(name)))?;
-        let taken = property.take(value).map_err(invalid)?;
+        let normalized = property.take(value).map_err(invalid)?;
         self.named.push(property);
         if !self.role.uses(property) {
             return Ok(());
         }
         let result = if find(NEWER, name).is_some() {
-            self.newer.insert(property.name, taken);
+            self.newer.insert(property.name, normalized);
             Ok(())
         } else if find(GLOBAL, name).is_some() {
             self.settings.set(name, value)
@@ -199,7 +199,7 @@ impl Config {
     }
 
     /// A numeric property that cannot be negative, such as a duration or a size.
-    pub fn millis(&self, name: &str) -> u64 {
+    pub fn unsigned(&self, name: &str) -> u64 {
         u64::try_from(self.number(name)).unwrap_or(0)
     }
 

@@ -1,4 +1,4 @@
-//! The `python3` command, and `confluent_kafka` on Ottla's clients.
+//! The `python3` command, with `confluent_kafka` and kafka-python on Ottla's clients.
 //!
 //! The interpreter runs outside the engine and makes a call for everything that it cannot do alone. The process in this crate
 //! answers those calls on virtual time, with librdkafka's defaults and errors. Its clients keep working while the program sleeps,

@@ -217,7 +217,7 @@ impl ClientLog {
                 let code = if kind.starts_with("Host") { Local::Resolve } else { Local::Transport };
                 self.report(cx, &connection, KafkaError::with_reason(code, reason), "CONNECT", &brokers());
             }
-            // A plaintext client gets a frame of TLS only when a TLS listener closes the connection.
+            // A plaintext client gets a TLS frame only when a TLS listener closes the connection.
             Input::Closed { connection } | Input::Frame { connection, .. } => {
                 let Some(connection) = self.connections.remove(connection) else { return };
                 // A failed handshake is reported with its cause, and a lookup tries again with ApiVersions.

@@ -44,12 +44,12 @@ impl MetadataQuery {
         cx: &mut Context<'_>,
         servers: Vec<Server>,
         topic: Option<&str>,
-        creates: bool,
+        allows_auto_create: bool,
         log: &ClientLog,
         security: Option<ClientSecurity>,
     ) -> MetadataQuery {
         let topics = topic.map(|name| vec![MetadataRequestTopic::default().with_name(Some(topic_name(name)))]);
-        let request = MetadataRequest::default().with_topics(topics).with_allow_auto_topic_creation(creates);
+        let request = MetadataRequest::default().with_topics(topics).with_allow_auto_topic_creation(allows_auto_create);
         let frame =
             encode_request(VERSION, 1, Some(log.client_id()), &RequestKind::Metadata(request)).unwrap_or_default();
         let (request, scheme) = (DirectRequest::new(frame, log.client_id(), security), log.scheme().to_owned());

@@ -45,7 +45,7 @@ impl PyProducer {
             .with_security(config.security());
         client.poll(cx);
         let transaction =
-            config.is_set("transactional.id").then(|| Transaction::new(config.millis("transaction.timeout.ms")));
+            config.is_set("transactional.id").then(|| Transaction::new(config.unsigned("transaction.timeout.ms")));
         Ok(PyProducer { client, queue: RecordQueue::new(limits), transaction })
     }
 

@@ -5,10 +5,10 @@ use ottla_command::{files::resolve, program::Invocation};
 use ottla_interpreter::Project;
 use ottla_world::Disk;
 
-/// The source code that one program can import, in bytes.
+/// The maximum total size of the source files that one program can import.
 const MAX_TOTAL_BYTES: usize = 2 << 20;
 
-/// Where a script runs, without the files.
+/// Builds a `Project` with the script's working directory and search path, but no files.
 pub fn locate(invocation: &Invocation, script: &Script) -> Project {
     let absolute = |path: &str| format!("/{}", resolve(&invocation.cwd, path));
     let main = (!script.path.is_empty()).then(|| format!("/{}", script.path));

@@ -18,14 +18,14 @@ const TIMEOUT_MS: u64 = 5000;
 /// The number of received orders that are remembered.
 const MAX_ORDERS: usize = 500;
 
-/// The request in progress, and what the ledger's entries say about their origin.
+/// The request in progress, and the state that links each ledger charge to a consumed record.
 #[derive(Clone, Debug, Default)]
 pub struct Services {
     exchange: Option<Exchange>,
     result: Option<Result<Response, Failure>>,
     /// The received records that are JSON with a field `id` and have not been charged, oldest first.
     orders: VecDeque<(String, Position)>,
-    /// The record of a charge that matches none of those. It is known if exactly one arrived since the previous charge.
+    /// The fallback for a charge that matches nothing in `orders`. Set if exactly one record arrived since the last charge.
     record: Option<Position>,
     has_uncharged_records: bool,
 }

@@ -52,18 +52,18 @@ impl Message {
         let bytes = |data: &Option<Bytes>| optional(data.as_ref(), |data| Value::Bytes(data.to_vec()));
         let header =
             |(name, value): &(String, Option<Bytes>)| Value::List(vec![Value::Str(name.clone()), bytes(value)]);
-        let natural = |number: i64| if number < 0 { Value::None } else { Value::Int(number) };
+        let non_negative = |number: i64| if number < 0 { Value::None } else { Value::Int(number) };
         Value::List(vec![
             optional(self.topic.clone(), Value::Str),
-            natural(self.partition.into()),
-            natural(self.offset),
+            non_negative(self.partition.into()),
+            non_negative(self.offset),
             bytes(&self.key),
             bytes(&self.value),
             if self.headers.is_empty() { Value::None } else { Value::List(self.headers.iter().map(header).collect()) },
             optional(self.error.as_ref(), KafkaError::to_value),
             Value::List(vec![Value::Int(self.timestamp.0), Value::Int(self.timestamp.1)]),
             optional(self.latency_us, |us| Value::Float(us as f64 / 1e6)),
-            natural(self.leader_epoch.unwrap_or(-1).into()),
+            non_negative(self.leader_epoch.unwrap_or(-1).into()),
         ])
     }
 }

@@ -48,7 +48,7 @@ pub(crate) struct Verifier<'a> {
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct SaslError {
     pub reason: RefusalReason,
-    /// The message for the client, or `None` for one that gives no details.
+    /// The message for the client, or `None` for the generic "invalid credentials" message.
     pub message: Option<String>,
 }
 

@@ -92,18 +92,18 @@ impl ScramServer {
     /// Checks the client's proof, and returns the server's final message.
     pub fn finish(&self, message: &[u8], version: KafkaVersion) -> Result<String, SaslError> {
         // librdkafka before 2.6.1 repeats its own nonce at the start, which only Kafka 4 refuses.
-        let has_nonce = |last: &ClientFinal<'_>| {
-            last.nonce == self.nonce || version.has_zookeeper() && last.nonce.ends_with(&self.nonce)
+        let has_nonce = |client_final: &ClientFinal<'_>| {
+            client_final.nonce == self.nonce || version.has_zookeeper() && client_final.nonce.ends_with(&self.nonce)
         };
-        let last = ClientFinal::parse(message).filter(has_nonce).ok_or(sasl_error(RefusalReason::Malformed))?;
-        let (keys, signed) = (&self.credential.keys, format!("{},{}", self.first_messages, last.without_proof));
+        let client_final = ClientFinal::parse(message).filter(has_nonce).ok_or(sasl_error(RefusalReason::Malformed))?;
+        let (keys, signed) = (&self.credential.keys, format!("{},{}", self.first_messages, client_final.without_proof));
         let signature = hmac(self.mechanism, &keys.stored, &signed);
-        let client_key = xor(&last.proof, &signature);
+        let client_key = xor(&client_final.proof, &signature);
         let stored_key = match self.mechanism {
             ScramMechanism::Sha256 => Sha256::digest(client_key).to_vec(),
             ScramMechanism::Sha512 => Sha512::digest(client_key).to_vec(),
         };
-        if last.proof.len() != signature.len() || !is_same_secret(&stored_key, &keys.stored) {
+        if client_final.proof.len() != signature.len() || !is_same_secret(&stored_key, &keys.stored) {
             return Err(sasl_error(RefusalReason::WrongPassword));
         }
         Ok(format!("v={}", STANDARD.encode(hmac(self.mechanism, &keys.server, &signed))))

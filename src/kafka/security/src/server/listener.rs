@@ -11,7 +11,7 @@ use ottla_wire::KafkaVersion;
 use std::sync::Arc;
 
 const DEFAULT_FAILURE_DELAY_MS: u32 = 100;
-/// An idle network thread of Kafka polls this often, and notices only then that the delay of a refusal has ended.
+/// The poll interval of an idle Kafka network thread. The failed-authentication delay is rounded up to a multiple of it.
 const POLL_INTERVAL_MS: u64 = 300;
 
 /// The TLS and SASL configuration of a listener. It is cheap to clone, and its `Debug` text has no secret.
@@ -36,7 +36,7 @@ pub(super) struct Listener {
 pub struct ServerTls {
     /// The listener's certificate and key. Kafka starts without them, and then fails every handshake.
     pub key_store: Option<KeyStore>,
-    /// The certificates that may have issued a client's.
+    /// The trusted issuers of client certificates.
     pub trusted: Vec<Certificate>,
     /// Whether clients present a certificate.
     pub client_auth: ClientAuth,

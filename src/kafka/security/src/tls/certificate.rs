@@ -72,7 +72,7 @@ impl Certificate {
         &self.0.der
     }
 
-    /// The subject as RFC 2253 writes it, such as `CN=mara,O=Harbour`.
+    /// The subject in RFC 2253 format, such as `CN=mara,O=Harbour`.
     pub fn subject(&self) -> &str {
         &self.0.subject
     }

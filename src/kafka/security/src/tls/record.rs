@@ -164,14 +164,14 @@ impl TlsRecord {
     pub fn decode(frame: &[u8]) -> Option<TlsRecord> {
         let library = if tls_record_size(frame)? == OPENSSL_HELLO { TlsLibrary::OpenSsl } else { TlsLibrary::Java };
         Some(match frame.get(4 + MARKER.len()..)? {
-            &[0, old, new] => {
-                TlsRecord::ClientHello { versions: TlsVersions { has_1_2: old == 1, has_1_3: new == 1 }, library }
+            &[0, tls_1_2, tls_1_3] => {
+                TlsRecord::ClientHello { versions: TlsVersions { has_1_2: tls_1_2 == 1, has_1_3: tls_1_3 == 1 }, library }
             }
-            [1, is_1_3, has_key, asks, rest @ ..] => {
+            [1, is_1_3, has_key, requests_certificate, rest @ ..] => {
                 let mut rest = rest;
                 let chain = get_chain(&mut rest)?;
                 let issuers = get_list(&mut rest)?.into_iter().map(|name| String::from_utf8_lossy(name).into_owned());
-                let client_issuers = (*asks == 1).then(|| issuers.collect());
+                let client_issuers = (*requests_certificate == 1).then(|| issuers.collect());
                 TlsRecord::ServerHello { is_1_3: *is_1_3 == 1, chain, has_key: *has_key == 1, client_issuers }
             }
             [2, has_key, rest @ ..] => {

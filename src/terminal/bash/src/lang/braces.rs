@@ -6,6 +6,7 @@ use ottla_command::pad;
 
 /// The maximum number of words that one expansion produces.
 const MAX_WORDS: usize = 100_000;
+/// The maximum total length, in [`Unit`]s, of the intermediate and final words of one expansion.
 const MAX_UNITS: usize = 4_000_000;
 /// The maximum number of opening braces examined in a word.
 const MAX_BRACES: usize = 100;

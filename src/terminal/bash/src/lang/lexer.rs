@@ -150,10 +150,10 @@ fn token(
     {
         return Ok(TokenKind::Operator(operator));
     }
-    let first = begins_command(previous);
-    let word = scanner.word_as(if first { WordMode::First } else { WordMode::Plain })?;
+    let in_command_position = begins_command(previous);
+    let word = scanner.word_as(if in_command_position { WordMode::First } else { WordMode::Plain })?;
     match word.plain() {
-        Some("[[") if first => *in_condition = true,
+        Some("[[") if in_command_position => *in_condition = true,
         Some("]]") => *in_condition = false,
         _ => {}
     }

@@ -1,6 +1,6 @@
 //! The shell language, a subset of bash.
 //!
-//! Parsing is a pure function from text to a tree or a [`SyntaxError`]. It never panics or hangs, and it rejects invalid syntax
+//! Parsing is a pure function from text to a tree or a [`SyntaxError`]. Nesting is bounded, and invalid syntax is rejected
 //! with bash's messages.
 
 mod aliases;

@@ -106,7 +106,7 @@ impl Parser<'_> {
         }
     }
 
-    /// Parses commands up to the end of the text or one of `ends` (keywords or `)`), which is not consumed.
+    /// Parses commands up to the end of the text or one of `ends` (keywords or operators), which is not consumed.
     fn list(&mut self, ends: &[&str]) -> Result<List, SyntaxError> {
         let list = self.optional_list(ends)?;
         match list.is_empty() && !ends.is_empty() {

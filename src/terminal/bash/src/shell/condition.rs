@@ -59,10 +59,10 @@ impl Shell {
         let (value, groups) = self.with_test_context(cx, |context| {
             let mut condition = Condition { terms: &expanded, at: 0, depth: 0, context, ignore_case, groups: None };
             let value = condition.or();
-            let rest = condition.at < expanded.len();
+            let has_extra_terms = condition.at < expanded.len();
             (
                 value.and_then(
-                    |value| if rest { Err("syntax error in conditional expression".to_owned()) } else { Ok(value) },
+                    |value| if has_extra_terms { Err("syntax error in conditional expression".to_owned()) } else { Ok(value) },
                 ),
                 condition.groups,
             )

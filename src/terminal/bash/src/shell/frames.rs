@@ -42,7 +42,7 @@ pub(super) enum Frame {
     If { arms: Vec<(Arc<List>, Arc<List>)>, otherwise: Option<Arc<List>>, arm: usize },
     /// Restores the streams after a redirection.
     Restore(Box<Streams>),
-    /// `for ((…))`; `started` is false before the first iteration.
+    /// `for ((…))`. `sums` is the initializer, condition and step; `started` is false before the first iteration.
     ArithmeticFor { sums: Arc<[Word; 3]>, body: Arc<List>, started: bool },
     /// `time`: the start time, and whether `-p` was given.
     Timed(Time, bool),
@@ -168,11 +168,11 @@ impl Shell {
     }
 
     /// Finishes a pipeline, applying the `ERR` trap and `set -e` on failure.
-    fn finish_pipeline(&mut self, single: bool, ends: bool) {
-        if single {
+    fn finish_pipeline(&mut self, is_single_command: bool, may_trigger_errexit: bool) {
+        if is_single_command {
             self.variables.set_array("PIPESTATUS", [self.status.to_string()]);
         }
-        if !ends || self.status == 0 || self.errexit_suppressed || self.is_condition() {
+        if !may_trigger_errexit || self.status == 0 || self.errexit_suppressed || self.is_condition() {
             return;
         }
         if self.options.exit_on_error {
@@ -198,7 +198,7 @@ impl Shell {
         }
     }
 
-    /// Pops frames down to the nearest one that matches. Returns false if none does.
+    /// Pops the frames above the nearest one that matches. Returns false if none does.
     pub(super) fn unwind(&mut self, wanted: fn(&Frame) -> bool) -> bool {
         let found = self.frames.iter().any(wanted);
         while found && let Some(frame) = self.frames.pop_if(|frame| !wanted(frame)) {
@@ -209,9 +209,9 @@ impl Shell {
 
     /// Reads the next command of a script.
     fn step_script(&mut self, cx: &mut Context<'_>, mut script: Script) {
-        let none = BTreeMap::new();
+        let no_aliases = BTreeMap::new();
         let uses_aliases = self.interactive || self.options.has("expand_aliases");
-        match script.next(if uses_aliases { &self.aliases } else { &none }) {
+        match script.next(if uses_aliases { &self.aliases } else { &no_aliases }) {
             Next::End => {}
             Next::List(list, warning) => {
                 if let Some(warning) = warning {

@@ -53,7 +53,7 @@ fn options(invocation: &Invocation) -> Result<ShellOptions, EarlyExit> {
     let name = invocation.name.clone();
     let (cwd, env) = (invocation.cwd.clone(), invocation.env.clone());
     let mut options = ShellOptions { cwd, env, name: name.clone(), ..ShellOptions::default() };
-    let (mut shell_options, mut commands, mut from_stdin) = (Options::initial(), false, false);
+    let (mut shell_options, mut has_command_string, mut from_stdin) = (Options::initial(), false, false);
     let mut words = invocation.args.iter().cloned().peekable();
     while let Some(word) = words.next_if(|word| word.len() > 1 && word.starts_with('-')) {
         match word.as_str() {
@@ -70,7 +70,7 @@ fn options(invocation: &Invocation) -> Result<ShellOptions, EarlyExit> {
         }
         for letter in word[1..].chars() {
             match letter {
-                'c' => commands = true,
+                'c' => has_command_string = true,
                 's' => from_stdin = true,
                 'l' => {}
                 'o' => flag(&mut options, &mut shell_options, &words.next().unwrap_or_default())?,
@@ -78,7 +78,7 @@ fn options(invocation: &Invocation) -> Result<ShellOptions, EarlyExit> {
             }
         }
     }
-    if commands {
+    if has_command_string {
         let missing = || EarlyExit { text: format!("{name}: -c: option requires an argument\n"), code: 2 };
         options.script = Some(words.next().ok_or_else(missing)?);
         options.name = words.next().unwrap_or(name);

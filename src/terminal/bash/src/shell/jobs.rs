@@ -132,7 +132,7 @@ impl Jobs {
 
     /// The status and PID for `wait`, or `None` if it must block. Removes finished jobs unless the prompt still has to report
     /// them.
-    pub(super) fn poll_wait(&mut self, awaited: &WaitRequest, prompts: bool) -> Option<(u8, Option<Pid>)> {
+    pub(super) fn poll_wait(&mut self, awaited: &WaitRequest, interactive: bool) -> Option<(u8, Option<Pid>)> {
         let running = self.running();
         let is_finished = |id: &&u32| !running.contains(id);
         let finished: Vec<u32> = match awaited.first {
@@ -145,10 +145,10 @@ impl Jobs {
         let last =
             finished.last().and_then(|id| self.get(*id)).map(|job| (job.status.shell_code(), job.pids.last().copied()));
         let stopped = |id: &u32| self.get(*id).is_some_and(|job| job.stopped);
-        let reports = !prompts || awaited.first;
+        let removes_finished = !interactive || awaited.first;
         finished
             .iter()
-            .filter(|id| reports && !stopped(id))
+            .filter(|id| removes_finished && !stopped(id))
             .copied()
             .collect::<Vec<_>>()
             .into_iter()
@@ -204,8 +204,8 @@ impl Jobs {
 
     fn mark(&self, at: usize) -> char {
         match (self.current(0), self.current(1)) {
-            (Some(first), _) if first == at => '+',
-            (_, Some(second)) if second == at => '-',
+            (Some(current), _) if current == at => '+',
+            (_, Some(previous)) if previous == at => '-',
             _ => ' ',
         }
     }

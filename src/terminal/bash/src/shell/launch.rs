@@ -284,10 +284,10 @@ impl Shell {
             }
         }
         results.concurrent = false;
-        let assigned = words.is_empty();
+        let is_assignment_only = words.is_empty();
         // Each assignment sees the previous ones. Prefix assignments are then rolled back and passed to the command.
-        let before = (!assigned && simple.assignments.len() > 1).then(|| self.variables.clone());
-        let assignments = self.expand_assignments(cx, simple, assigned, results);
+        let before = (!is_assignment_only && simple.assignments.len() > 1).then(|| self.variables.clone());
+        let assignments = self.expand_assignments(cx, simple, is_assignment_only, results);
         if let Some(before) = before {
             self.variables = before;
         }
@@ -303,16 +303,16 @@ impl Shell {
         &mut self,
         cx: &mut Context<'_>,
         simple: &Simple,
-        assigned: bool,
+        is_assignment_only: bool,
         results: &mut Results<'_>,
     ) -> Result<Vec<Assign>, Stop> {
         let mut assignments = Vec::new();
         for assignment in &simple.assignments {
             let assign = self.expand_assignment(cx, assignment, results)?;
-            if let (true, Assign::Text(name, text)) = (assigned, &assign) {
+            if let (true, Assign::Text(name, text)) = (is_assignment_only, &assign) {
                 self.trace(cx, [format!("{name}={}", quote_word(text)).as_str()]);
             }
-            if assigned {
+            if is_assignment_only {
                 self.apply_assignment(assign.clone()).map_err(Stop::Line)?;
             } else if simple.assignments.len() > 1 && !self.variables.is_readonly(assign.name()) {
                 self.apply_assignment(assign.clone()).map_err(Stop::Command)?;

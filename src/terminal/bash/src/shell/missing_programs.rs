@@ -1,4 +1,4 @@
-//! What to use instead of the well-known programs that a lab does not have.
+//! Suggests alternatives to well-known programs that are not available in the lab.
 
 use crate::messages::msg;
 

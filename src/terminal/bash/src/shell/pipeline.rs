@@ -142,7 +142,7 @@ impl Shell {
     }
 
     pub(super) fn child_exited(&mut self, cx: &mut Context<'_>, pid: Pid, status: ExitStatus) {
-        self.output_substitutions.retain(|output_substitutions| *output_substitutions != pid);
+        self.output_substitutions.retain(|child| *child != pid);
         if let Some(job) = self.jobs.child_exited(pid, status) {
             self.report_killed_job(cx, pid, status, &job);
         }

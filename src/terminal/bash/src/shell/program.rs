@@ -84,12 +84,12 @@ impl Shell {
     /// Whether a program other than a Unix utility has `/dev/stdin` as a file argument.
     pub(super) fn wants_stdin_as_file(&self, invocation: &Invocation) -> bool {
         let names_stdin = |arg: &String| is_stdin(arg) || arg.split_once('=').is_some_and(|(_, value)| is_stdin(value));
-        let is_small = |name: &str| {
-            let mut small = self.catalogue().commands().filter(|info| info.kind == CommandKind::Small);
-            small.any(|info| info.is_called(name))
+        let is_utility = |name: &str| {
+            let mut utilities = self.catalogue().commands().filter(|info| info.kind == CommandKind::Small);
+            utilities.any(|info| info.is_called(name))
         };
         let name = invocation.name.rsplit('/').next().unwrap_or_default();
-        invocation.args.iter().any(names_stdin) && !is_small(name) && self.catalogue().has(&invocation.name)
+        invocation.args.iter().any(names_stdin) && !is_utility(name) && self.catalogue().has(&invocation.name)
     }
 
     /// Returns the exit code and error message if the program cannot be started.

@@ -1,6 +1,6 @@
 //! Predicts from the syntax tree whether commands read stdin. A subshell that does not read leaves the input to its children.
 //!
-//! A `read` invoked through a variable is not detected, and any program is assumed to read.
+//! `reads` does not detect a `read` invoked through a variable. `may_read` assumes that any program reads.
 
 use super::builtins::is_builtin;
 use crate::lang::{Command, Compound, Descriptor, List, Redirect};

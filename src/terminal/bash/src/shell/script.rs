@@ -94,18 +94,18 @@ impl Script {
     fn unterminated_here_document(
         &self,
         rest: &str,
-        first: u32,
-        end: &str,
+        first_line: u32,
+        delimiter: &str,
         aliases: &BTreeMap<String, String>,
     ) -> Next {
-        let line = if rest.ends_with('\n') { "" } else { "\n" };
+        let newline = if rest.ends_with('\n') { "" } else { "\n" };
         let warning = format!(
-            "line {}: warning: here-document at line {first} delimited by end-of-file (wanted `{end}')",
+            "line {}: warning: here-document at line {first_line} delimited by end-of-file (wanted `{delimiter}')",
             self.line - 1
         );
-        match parse_at(&with_aliases(&format!("{rest}{line}{end}\n"), aliases), first) {
+        match parse_at(&with_aliases(&format!("{rest}{newline}{delimiter}\n"), aliases), first_line) {
             Ok(list) => Next::List(list, Some(warning)),
-            Err(error) => Next::ParseError(vec![format!("{}line {first}: {error}", self.error_prefix)]),
+            Err(error) => Next::ParseError(vec![format!("{}line {first_line}: {error}", self.error_prefix)]),
         }
     }
 }

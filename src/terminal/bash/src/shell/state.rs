@@ -165,11 +165,13 @@ pub struct Shell {
     /// The wall-clock time of the last input.
     pub(super) wall_ms: i64,
     pub(super) history: Vec<String>,
+    /// The number of command lines accepted at the prompt.
     pub(super) taken: u64,
     /// Whether the shell has ever blocked. Until then, it may exec its last command.
     pub(super) has_waited: bool,
     pub(super) exiting: Option<u8>,
     pub(super) type_ahead: VecDeque<bytes::Bytes>,
+    /// The lines typed so far of an incomplete command.
     pub(super) unfinished: String,
     /// The parse error that marked the typed command as incomplete.
     pub(super) incomplete_error: Option<SyntaxError>,
@@ -446,9 +448,9 @@ impl Shell {
         self.run_text(cx, &String::from_utf8_lossy(&data), "");
     }
 
-    /// Runs a script. `from` prefixes its syntax errors.
-    fn run_text(&mut self, cx: &mut Context<'_>, text: &str, from: &'static str) {
-        self.frames.push(Frame::Script(Script::new(text, from)));
+    /// Runs a script. Its syntax errors start with `error_prefix`.
+    fn run_text(&mut self, cx: &mut Context<'_>, text: &str, error_prefix: &'static str) {
+        self.frames.push(Frame::Script(Script::new(text, error_prefix)));
         self.run(cx);
     }
 

@@ -63,9 +63,9 @@ impl Traps {
     }
 
     /// The traps that a subshell inherits: ignored signals, and `ERR` with `set -E`.
-    pub(super) fn inherited(&self, errors: bool) -> Traps {
+    pub(super) fn inherited(&self, error_trace: bool) -> Traps {
         let is_inherited = |(name, command): &(&String, &String)| {
-            (command.is_empty() && *name != "EXIT") || (errors && *name == "ERR")
+            (command.is_empty() && *name != "EXIT") || (error_trace && *name == "ERR")
         };
         let commands = self.commands.iter().filter(is_inherited).map(|(name, command)| (name.clone(), command.clone()));
         Traps { commands: commands.collect(), waiting: Vec::new() }

@@ -186,7 +186,7 @@ impl Variables {
         }
     }
 
-    /// Makes the variable an empty associative (`associative`) or indexed array, unless it already has that type.
+    /// Makes the variable an empty associative or indexed array, unless it already has that type.
     pub(super) fn make_array(&mut self, name: &str, associative: bool) {
         let variable = self.map.entry(self.resolve_nameref(name)).or_default();
         match (&variable.value, associative) {

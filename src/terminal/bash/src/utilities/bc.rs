@@ -446,13 +446,13 @@ impl Runner<'_> {
 
     fn power(&self, base: &BigDecimal, exponent: &BigDecimal, scale: usize) -> Option<BigDecimal> {
         let count = exponent.to_i64().filter(|count| count.unsigned_abs() <= 100_000)?;
-        let (mut result, mut square, mut left) = (BigDecimal::from_int(1), base.clone(), count.unsigned_abs());
-        while left > 0 {
-            if left % 2 == 1 {
+        let (mut result, mut square, mut remaining) = (BigDecimal::from_int(1), base.clone(), count.unsigned_abs());
+        while remaining > 0 {
+            if remaining % 2 == 1 {
                 result = result.times(&square)?;
             }
-            left /= 2;
-            if left > 0 {
+            remaining /= 2;
+            if remaining > 0 {
                 square = square.times(&square)?;
             }
         }
@@ -476,7 +476,7 @@ impl Runner<'_> {
         for (sign, step) in [("++", 1), ("--", -1)] {
             if self.take(sign) {
                 let name = self.lvalue()?.ok_or_else(|| self.syntax_error())?;
-                return self.count(&name, step).map(|(_, new)| new);
+                return self.increment(&name, step).map(|(_, new)| new);
             }
         }
         if self.take("-") {
@@ -503,13 +503,13 @@ impl Runner<'_> {
         };
         for (sign, step) in [("++", 1), ("--", -1)] {
             if self.take(sign) {
-                return self.count(&name, step).map(|(old, _)| old);
+                return self.increment(&name, step).map(|(old, _)| old);
             }
         }
         Ok(self.bc.variables.get(&name).cloned().unwrap_or_default())
     }
 
-    fn count(&mut self, name: &str, step: i64) -> Result<(BigDecimal, BigDecimal)> {
+    fn increment(&mut self, name: &str, step: i64) -> Result<(BigDecimal, BigDecimal)> {
         let old = self.bc.variables.get(name).cloned().unwrap_or_default();
         let new = self.binary("+", &old, &BigDecimal::from_int(step))?;
         self.store(name, &new);
@@ -547,13 +547,13 @@ impl Runner<'_> {
             self.out += &value.to_string();
             return;
         }
-        let (mut left, mut digits) = (value.with_scale(0), Vec::new());
+        let (mut remaining, mut digits) = (value.with_scale(0), Vec::new());
         let base = BigDecimal::from_int(base);
-        while !left.is_zero() {
-            let next = left.divide(&base, 0).unwrap_or_default();
-            let digit = next.times(&base).and_then(|whole| left.minus(&whole)).and_then(|rest| rest.to_i64());
+        while !remaining.is_zero() {
+            let next = remaining.divide(&base, 0).unwrap_or_default();
+            let digit = next.times(&base).and_then(|whole| remaining.minus(&whole)).and_then(|rest| rest.to_i64());
             digits.push(digit.unwrap_or(0).unsigned_abs() as u32);
-            left = next;
+            remaining = next;
         }
         let format_digit = |digit: &u32| match char::from_digit(*digit, 16)
             .filter(|_| base.compare(&BigDecimal::from_int(16)).is_le())

@@ -35,7 +35,7 @@ pub fn cat(args: &[String]) -> Parsed<Cat> {
         squeeze: args.has('s'),
         show_ends: all || args.has('E') || args.has('e'),
         show_tabs: all || args.has('T') || args.has('t'),
-        show_nonprinting: all || ['v', 'e', 't'].into_iter().any(|printable| args.has(printable)),
+        show_nonprinting: all || ['v', 'e', 't'].into_iter().any(|letter| args.has(letter)),
         line_open: false,
         last_empty: false,
     };

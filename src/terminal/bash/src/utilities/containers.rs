@@ -32,7 +32,7 @@ pub fn docker_exec(call: &Invocation) -> Program {
     launcher::start("docker", wrappers::docker, call)
 }
 
-fn ask(cx: &mut Context<'_>, verb: &str, words: impl IntoIterator<Item = String>) {
+fn send_request(cx: &mut Context<'_>, verb: &str, words: impl IntoIterator<Item = String>) {
     cx.ask_host([CONTAINER_REQUEST, verb].map(str::to_owned).into_iter().chain(words).collect());
 }
 
@@ -45,7 +45,7 @@ impl Docker {
         }
         let variables = self.call.env.variables.iter().map(|(name, value)| format!("{name}={value}"));
         let head = [self.name.to_owned(), self.call.cwd.clone()].into_iter().chain(variables);
-        ask(cx, "run", head.chain([String::new()]).chain(self.call.args.iter().cloned()));
+        send_request(cx, "run", head.chain([String::new()]).chain(self.call.args.iter().cloned()));
     }
 }
 
@@ -57,7 +57,7 @@ impl Process for Docker {
     fn handle(&mut self, cx: &mut Context<'_>, input: Input) {
         match input {
             Input::Start => self.run(cx),
-            Input::Wake if self.poll_at.take().is_some() => ask(cx, "poll", []),
+            Input::Wake if self.poll_at.take().is_some() => send_request(cx, "poll", []),
             Input::HostAnswered { code: CONTAINER_STOPPING, text } => {
                 host_request::print(cx, self.name, &text);
                 self.poll_at = Some(cx.now().plus_millis(POLL_MS));
@@ -66,7 +66,7 @@ impl Process for Docker {
             // `docker compose up` stops its containers before it exits.
             Input::Signal(_) => {
                 self.poll_at = None;
-                ask(cx, "interrupt", []);
+                send_request(cx, "interrupt", []);
             }
             _ => {}
         }

@@ -167,7 +167,7 @@ impl BigDecimal {
         if self.negative {
             return None;
         }
-        // GNU bc returns these two without a scale.
+        // GNU bc returns the roots of 0 and 1 with scale 0.
         let exact = [0, 1].map(BigDecimal::from_int).into_iter().find(|root| root.compare(self) == Ordering::Equal);
         if exact.is_some() {
             return exact;
@@ -203,10 +203,10 @@ impl std::fmt::Display for BigDecimal {
         if self.is_zero() {
             return f.write_str("0");
         }
-        let min = self.scale.max(self.digits.len());
+        let digit_count = self.scale.max(self.digits.len());
         let digit = |at: usize| char::from(b'0' + self.digits.get(at).unwrap_or(&0));
-        let full: String = (0..min).rev().map(digit).collect();
-        let (integer, decimals) = full.split_at(min - self.scale);
+        let full: String = (0..digit_count).rev().map(digit).collect();
+        let (integer, decimals) = full.split_at(digit_count - self.scale);
         let point = if decimals.is_empty() { "" } else { "." };
         write!(f, "{}{integer}{point}{decimals}", if self.negative { "-" } else { "" })
     }

@@ -146,8 +146,8 @@ pub fn expr(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
         io.error(try_help("missing operand", "expr"));
         return 2;
     }
-    let mut words = Parser { words: args, at: 0, depth: 0 };
-    let value = words.level(0).and_then(|value| match args.get(words.at) {
+    let mut parser = Parser { words: args, at: 0, depth: 0 };
+    let value = parser.level(0).and_then(|value| match args.get(parser.at) {
         Some(extra) => Err(format!("syntax error: unexpected argument {}", marked(extra))),
         None => Ok(value),
     });

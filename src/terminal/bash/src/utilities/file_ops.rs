@@ -77,7 +77,7 @@ pub(super) fn remove(io: &mut Io<'_, '_>, path: &str, is_file: bool) {
     }
 }
 
-/// Says how to remove a path that is on another host's disk.
+/// The hint on how to remove a path that is on another host's disk.
 fn removal_advice(files: Files<'_>, path: &str, invocation: &Invocation) -> String {
     let Some(host) = files.owner(path) else { return msg!(ssh_edit_advice).to_owned() };
     let options = invocation.args.iter().filter(|arg| arg.starts_with('-')).map(|option| format!("{option} "));
@@ -121,12 +121,12 @@ fn plan(io: &mut Io<'_, '_>, invocation: &Invocation, operands: &[String]) -> Op
         Some((to, sources)) => (to, sources),
     };
     let target = resolve(&invocation.cwd, to);
-    let into = is_directory(io.cx.disk(), &target);
-    if !into && (sources.len() > 1 || to.ends_with('/')) {
+    let is_target_directory = is_directory(io.cx.disk(), &target);
+    if !is_target_directory && (sources.len() > 1 || to.ends_with('/')) {
         io.error(format!("target '{to}': {}", if sources.len() > 1 { MISSING } else { "Not a directory" }));
         return None;
     }
-    if !into && !parent_exists(io.cx.disk(), &invocation.cwd, &target) {
+    if !is_target_directory && !parent_exists(io.cx.disk(), &invocation.cwd, &target) {
         io.error(match tool {
             "cp" => format!("cannot create regular file '{to}': {MISSING}"),
             _ => format!("cannot move '{}' to '{to}': {MISSING}", sources[0]),
@@ -136,7 +136,7 @@ fn plan(io: &mut Io<'_, '_>, invocation: &Invocation, operands: &[String]) -> Op
     let resolve_source = |from: &String| {
         let source = resolve(&invocation.cwd, from);
         let name = source.rsplit('/').next().unwrap_or(&source).to_owned();
-        let target = if into { resolve(&format!("/{target}"), &name) } else { target.clone() };
+        let target = if is_target_directory { resolve(&format!("/{target}"), &name) } else { target.clone() };
         (from.clone(), source, target)
     };
     Some(sources.iter().map(resolve_source).collect())

@@ -67,7 +67,7 @@ fn size_test(text: &str) -> Option<Test> {
     Some(Test::Size(sign, digits.parse().ok()?, unit))
 }
 
-/// Files have no timestamps. As in `ls -l`, each was modified just now.
+/// Parses an age test such as `-mtime +7`. Files have no timestamps, so their age is 0, as in `ls -l`.
 fn age_test(text: &str) -> Option<Test> {
     let age: f64 = text.parse().ok()?;
     let is_met = if text.starts_with('-') { age < 0.0 } else { !text.starts_with('+') && age == 0.0 };
@@ -259,8 +259,8 @@ impl Find {
 
     fn delete(&mut self, io: &mut Io<'_, '_>, entry: &Entry) -> bool {
         let files = Files::new(io.cx);
-        let is_occupied = entry.directory && !files.entries(&entry.path).is_empty();
-        let error = is_occupied.then_some("Directory not empty").or(files.write_error(&entry.path));
+        let has_children = entry.directory && !files.entries(&entry.path).is_empty();
+        let error = has_children.then_some("Directory not empty").or(files.write_error(&entry.path));
         let Some(reason) = error.or(io.cx.own_disk().is_failing().then_some("Input/output error")) else {
             super::file_ops::remove(io, &entry.path, !entry.directory);
             return true;
@@ -273,15 +273,15 @@ impl Find {
     fn search(&mut self, io: &mut Io<'_, '_>) {
         let words = self.invocation.args.clone();
         let is_test = |word: &String| word.starts_with('-') || word == "(" || word == "!";
-        let first = words.iter().position(is_test).unwrap_or(words.len());
-        let (starts, tests) = words.split_at(first);
+        let expression_start = words.iter().position(is_test).unwrap_or(words.len());
+        let (starts, tests) = words.split_at(expression_start);
         let mut parser =
             Parser { words: tests, at: 0, depth: 0, min: 0, max: usize::MAX, has_action: false, commands: 0 };
-        let read = parser.any().and_then(|test| match parser.words.get(parser.at) {
+        let parsed = parser.any().and_then(|test| match parser.words.get(parser.at) {
             Some(_) => Err("invalid expression; you have too many ')'".to_owned()),
             None => Ok(test),
         });
-        let test = match read {
+        let test = match parsed {
             Ok(test) if parser.has_action => test,
             Ok(test) => Test::All(vec![test, Test::Print('\n')]),
             Err(message) => {

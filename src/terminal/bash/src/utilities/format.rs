@@ -122,16 +122,16 @@ impl Directive {
 
     /// Formats a floating-point number.
     pub fn format_float(&self, number: f64) -> String {
-        let size = number.abs();
-        if let Some(text) = float::special(size) {
+        let magnitude = number.abs();
+        if let Some(text) = float::special(magnitude) {
             let text = text.trim_start_matches('-');
             return self.fill(format!("{}{text}", self.sign(number < 0.0 || number.is_nan())), false);
         }
         let places = self.precision.unwrap_or(6);
         let text = match self.letter {
-            'e' | 'E' => float::scientific(size, places),
-            'g' | 'G' => float::general(size, places, self.alternative),
-            _ => format!("{size:.places$}"),
+            'e' | 'E' => float::scientific(magnitude, places),
+            'g' | 'G' => float::general(magnitude, places, self.alternative),
+            _ => format!("{magnitude:.places$}"),
         };
         let text = if self.letter.is_ascii_uppercase() { text.to_uppercase() } else { text };
         self.fill(format!("{}{text}", self.sign(number.is_sign_negative())), true)

@@ -224,17 +224,17 @@ impl Grep {
             *count += 1;
         }
         let is_text = self.args.has('a') || self.args.has('z') || !self.binary;
-        let names = self.args.has('l') || self.args.has('L');
+        let lists_files = self.args.has('l') || self.args.has('L');
         if self.args.has('l') {
             if count == 0 {
                 self.name(io, self.file.as_deref());
             }
-        } else if !is_text && !self.args.has('c') && !names {
+        } else if !is_text && !self.args.has('c') && !lists_files {
             // Report a binary file once instead of printing its lines.
             if !std::mem::replace(&mut self.binary_reported, true) {
                 io.error(format!("{}: binary file matches", self.file.as_deref().unwrap_or("(standard input)")));
             }
-        } else if !self.args.has('c') && !names {
+        } else if !self.args.has('c') && !lists_files {
             self.print(io, line)?;
             let finished = limit.is_some_and(|limit| count + 1 >= limit) && self.after == 0;
             let single_input =
@@ -294,7 +294,7 @@ impl Filter for Grep {
         self.file = Some(name.to_owned());
         (self.binary, self.binary_reported) = (false, false);
         // Files found by `-r` get a name prefix.
-        self.show_names |= !self.file_operands.iter().any(|file_operands| file_operands == name) && !self.args.has('h');
+        self.show_names |= !self.file_operands.iter().any(|operand| operand == name) && !self.args.has('h');
         (self.number, self.offset, self.after_remaining) = (0, 0, 0);
         self.before.lines.clear();
         // Also print `--` between files.

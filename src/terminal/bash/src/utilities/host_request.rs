@@ -10,7 +10,7 @@ use std::any::Any;
 ///
 /// The response has standard output, a NUL and standard error.
 pub const HOST_REQUEST: &str = "host";
-/// The response code that replaces the caller with `tail`. The response has its arguments, one per line.
+/// The response code that tells the caller to exec `tail`. The response holds the arguments for `tail`, one per line.
 pub const HOST_TAIL: u8 = 76;
 /// The verbs that the lab's `systemctl` supports.
 pub const SYSTEMCTL_VERBS: [&str; 12] = [

@@ -163,15 +163,15 @@ fn reduce_angle(x: f64) -> (DoubleDouble, u32) {
 /// Reduces an angle of up to 309 digits with decimal arithmetic.
 fn reduce_large_angle(x: f64) -> Option<(DoubleDouble, u32)> {
     let (x, pi) = (BigDecimal::parse(&format!("{x:.0}"))?, BigDecimal::parse(super::decimal::PI)?);
-    let quarter = pi.divide(&BigDecimal::from_int(2), pi.scale)?;
-    let count = x.divide(&quarter, 0)?;
-    let rest = x.minus(&count.times(&quarter)?)?.with_scale(60);
+    let half_pi = pi.divide(&BigDecimal::from_int(2), pi.scale)?;
+    let count = x.divide(&half_pi, 0)?;
+    let rest = x.minus(&count.times(&half_pi)?)?.with_scale(60);
     let number = |big: &BigDecimal| float::parse(&big.to_string());
-    let first = number(&rest)?;
-    let exact = BigDecimal::parse(&format!("{first:.60}"))?;
+    let high = number(&rest)?;
+    let exact = BigDecimal::parse(&format!("{high:.60}"))?;
     let quadrant =
         count.minus(&count.divide(&BigDecimal::from_int(4), 0)?.times(&BigDecimal::from_int(4))?)?.to_i64()?;
-    Some((DoubleDouble(first, number(&rest.minus(&exact)?)?), quadrant.rem_euclid(4) as u32))
+    Some((DoubleDouble(high, number(&rest.minus(&exact)?)?), quadrant.rem_euclid(4) as u32))
 }
 
 fn shifted_sine(x: f64, offset: u32) -> f64 {
@@ -221,8 +221,8 @@ pub fn atan2(y: f64, x: f64) -> f64 {
     if x.is_nan() || y.is_nan() {
         return f64::NAN;
     }
-    let half = DoubleDouble(PI, 2.0 * HALF_PI.0.1);
-    let offset = if x.is_sign_negative() { half } else { DoubleDouble(0.0, 0.0) };
+    let pi = DoubleDouble(PI, 2.0 * HALF_PI.0.1);
+    let offset = if x.is_sign_negative() { pi } else { DoubleDouble(0.0, 0.0) };
     let angle = match (y == 0.0 || x.is_infinite(), y.is_infinite()) {
         (true, false) => offset,
         (true, true) if x > 0.0 => DoubleDouble(PI / 4.0, 0.0),
@@ -243,7 +243,7 @@ pub fn atan2(y: f64, x: f64) -> f64 {
             let angle = odd_series(ratio, ratio.times(ratio).negated());
             let angle = DoubleDouble(4.0 * angle.0, 4.0 * angle.1);
             let angle = if steep { HALF_PI.0.plus(angle.negated()) } else { angle };
-            if offset.0 > 0.0 { half.plus(angle.negated()) } else { angle }
+            if offset.0 > 0.0 { pi.plus(angle.negated()) } else { angle }
         }
     };
     angle.number().copysign(y)
@@ -258,14 +258,14 @@ pub fn power(base: f64, exponent: f64) -> f64 {
         return f64::NAN;
     }
     let log = extended_log(base.abs());
-    let size = match log.0.is_finite() {
+    let magnitude = match log.0.is_finite() {
         true => extended_exp(log.times(DoubleDouble(exponent, 0.0))),
         false if log.0.is_nan() => log.0,
         // The base is zero or infinite.
         false if (log.0 > 0.0) == (exponent > 0.0) => f64::INFINITY,
         false => 0.0,
     };
-    if base < 0.0 && exponent % 2.0 != 0.0 { -size } else { size }
+    if base < 0.0 && exponent % 2.0 != 0.0 { -magnitude } else { magnitude }
 }
 
 #[cfg(test)]

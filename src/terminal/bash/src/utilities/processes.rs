@@ -32,11 +32,11 @@ impl Row {
         let tool = tool.strip_suffix(".sh").unwrap_or(tool);
         // JVM processes are named after their main class. Applications have their own launcher.
         let is_java = info.name.starts_with(|c: char| c.is_ascii_uppercase());
-        let kafka = if first == "kafka.Kafka" { Some(first.to_owned()) } else { catalogue.class(tool) };
+        let main_class = if first == "kafka.Kafka" { Some(first.to_owned()) } else { catalogue.class(tool) };
         // `kafka-run-class.sh` takes the main class as its first argument.
-        let kafka = kafka.or_else(|| catalogue.class(&info.name).filter(|_| tool == "kafka-run-class"));
-        let rest = kafka.as_deref().and_then(|class| rest.strip_prefix(class)).map_or(rest, str::trim_start);
-        let (program, class) = match (is_java, kafka) {
+        let main_class = main_class.or_else(|| catalogue.class(&info.name).filter(|_| tool == "kafka-run-class"));
+        let rest = main_class.as_deref().and_then(|class| rest.strip_prefix(class)).map_or(rest, str::trim_start);
+        let (program, class) = match (is_java, main_class) {
             (true, Some(class)) => ("java", Some(class)),
             (true, None) => (tool, Some(info.name.clone())),
             (false, _) => (info.name.as_str(), None),
@@ -66,7 +66,7 @@ impl Row {
     }
 }
 
-/// The terminals' machine shows the processes of all machines, and a node's machine only its own.
+/// The processes that the caller can see: on a node, only that host's; otherwise, those of all hosts.
 fn visible_processes<'a>(io: &'a Io<'_, '_>) -> Vec<&'a ProcessInfo> {
     let is_on_node = Files::new(io.cx).is_on_node();
     io.cx.processes().values().filter(|info| !is_on_node || info.host == io.cx.host()).collect()

@@ -82,7 +82,7 @@ impl Ssh {
         self.check_at = Some(cx.now().plus_millis(KEEPALIVE_MS));
     }
 
-    /// Ends the remote processes, which no longer have anywhere to print.
+    /// Kills the remote shell and its descendants.
     fn hang_up(&self, cx: &mut Context<'_>) {
         let mut session: Vec<Pid> = self.shell.into_iter().collect();
         // A child has a higher PID than its parent.

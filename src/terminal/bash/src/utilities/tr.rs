@@ -43,15 +43,15 @@ pub fn tr(args: &[String]) -> Parsed<Tr> {
     }
     if args.operands.len() < min {
         let Some(last) = args.operands.last() else { return Err(usage("missing operand".to_owned())) };
-        let both = if delete { "deleting and squeezing repeats" } else { "translating" };
-        return Err(usage(format!("missing operand after {}\nTwo strings must be given when {both}.", marked(last))));
+        let operation = if delete { "deleting and squeezing repeats" } else { "translating" };
+        return Err(usage(format!("missing operand after {}\nTwo strings must be given when {operation}.", marked(last))));
     }
     let sets = args.operands.iter().map(|set| parts(set)).collect::<Result<Vec<_>, _>>();
     let sets = sets.map_err(|message| Failure::new(1, message))?;
     let from = bytes(&sets[0], 0);
     // The set may contain duplicates.
-    let others = (0..=255).filter(|byte| !from.contains(byte)).count();
-    let length = if complement { others } else { from.len() };
+    let complement_len = (0..=255).filter(|byte| !from.contains(byte)).count();
+    let length = if complement { complement_len } else { from.len() };
     let second = sets.get(1).map(|set| bytes(set, length));
     let translates = second.is_some() && !delete;
     let to = if translates { second.clone().unwrap_or_default() } else { Vec::new() };

@@ -136,8 +136,8 @@ impl Process for Watch {
                 let Some(run) = &mut self.run else { return };
                 match input {
                     Input::Piped { pipe, data } if pipe == run.pipe => {
-                        let room = MAX_OUTPUT_BYTES.saturating_sub(run.printed.len());
-                        run.printed.extend_from_slice(&data[..data.len().min(room)]);
+                        let capacity = MAX_OUTPUT_BYTES.saturating_sub(run.printed.len());
+                        run.printed.extend_from_slice(&data[..data.len().min(capacity)]);
                     }
                     Input::PipeClosed { pipe } if pipe == run.pipe => run.closed = true,
                     Input::ChildExited { pid, status } if pid == run.pid => run.status = Some(status),

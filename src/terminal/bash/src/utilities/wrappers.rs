@@ -37,7 +37,8 @@ pub const COMPOSE_FLAGS: &[Flag] = &[
     long('C', "compatibility", "", ""),
 ];
 
-/// Prepares the inner command of `docker exec` or `docker compose exec`, which `call` must be. With `-d`, starts it in the background instead.
+/// Prepares the inner command of `docker exec` or `docker compose exec`, which `call` must be.
+/// With `-d`, starts it in the background instead.
 pub fn docker(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
     let words = subcommand(io.name, call);
     let words = words.get(1..).unwrap_or_default();
@@ -119,7 +120,7 @@ pub fn sudo(io: &mut Io<'_, '_>, call: &Invocation) -> Prepared {
         let code = fail(io, &format!("{}: command not found", inner.name));
         return Err(if is_on_node { fail_unprefixed(io, msg!(ssh_missing_program)) } else { code });
     }
-    // On a real server these commands need `sudo`, so a note would only discourage the habit.
+    // On a real server these commands need `sudo`, so print no note.
     if is_on_node || matches!(inner.name.as_str(), "systemctl" | "journalctl" | "iptables") {
         return Ok((inner, io.cx.stdio().clone()));
     }

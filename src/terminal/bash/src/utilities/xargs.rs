@@ -99,18 +99,18 @@ impl Xargs {
             },
             None => Ok(None),
         };
-        let mark = args.value('I').filter(|mark| !mark.is_empty());
+        let placeholder = args.value('I').filter(|placeholder| !placeholder.is_empty());
         let separator = if args.has('0') { Some('\0') } else { args.value('d').and_then(delimiter) };
         let words = match separator {
             Some(separator) => {
                 let input = input.strip_suffix(separator).unwrap_or(&input);
                 if input.is_empty() { Vec::new() } else { input.split(separator).map(str::to_owned).collect() }
             }
-            None => words(&input, mark.is_some())?,
+            None => words(&input, placeholder.is_some())?,
         };
-        if let Some(mark) = mark {
+        if let Some(placeholder) = placeholder {
             check_run_limit(words.len())?;
-            self.runs = words.iter().map(|word| run(fixed.iter().map(|a| a.replace(mark, word)).collect())).collect();
+            self.runs = words.iter().map(|word| run(fixed.iter().map(|a| a.replace(placeholder, word)).collect())).collect();
             return Ok(());
         }
         let chunks: Vec<Vec<String>> = match (number('n')?, number('L')?) {

@@ -30,7 +30,7 @@ impl Operation {
     pub fn start(request: AdminRequest, replaces_configs: bool, deadline: Time) -> (Operation, Step) {
         let resources = match &request {
             AdminRequest::DescribeConfigs { resources, .. } => resources.clone(),
-            AdminRequest::IncrementalAlterConfigs { changes, .. } => changes.iter().map(|(it, _)| it.clone()).collect(),
+            AdminRequest::IncrementalAlterConfigs { changes, .. } => changes.iter().map(|(resource, _)| resource.clone()).collect(),
             _ => Vec::new(),
         };
         let error = check_brokers(&resources).err();
@@ -70,7 +70,8 @@ impl Operation {
         }
     }
 
-    /// Java's client would wait for these partitions until its timeout. Returns whether there is anything left to ask.
+    /// Removes unknown partitions from the request, because Java's client would wait for them until its timeout.
+    /// Returns whether there is anything left to ask.
     fn drop_unknown_partitions(&mut self, lookup: &AdminResponse) -> bool {
         let AdminResponse::TopicDescriptions(topics) = lookup else { return true };
         let exists = |wanted: &TopicPartition| match topics.get(&wanted.topic) {
@@ -105,7 +106,7 @@ impl Operation {
             };
             let Some(Ok(entries)) = current.get(resource) else { continue };
             for entry in entries.iter().filter(|entry| entry.source == override_source) {
-                if !operations.iter().any(|it| matches!(it, AlterConfigOp::Set(name, _) if *name == entry.name)) {
+                if !operations.iter().any(|op| matches!(op, AlterConfigOp::Set(name, _) if *name == entry.name)) {
                     operations.push(AlterConfigOp::Delete(entry.name.clone()));
                 }
             }
@@ -113,14 +114,14 @@ impl Operation {
     }
 }
 
-/// The partitions must be sorted.
+/// Builds the request that describes the topics of `partitions`, which must be sorted.
 fn describe_topics<'a>(partitions: impl Iterator<Item = &'a TopicPartition>) -> AdminRequest {
     let mut topics: Vec<String> = partitions.map(|partition| partition.topic.clone()).collect();
     topics.dedup();
     AdminRequest::DescribeTopics { topics }
 }
 
-/// librdkafka sends all resources to one broker.
+/// Allows at most one broker resource, with a numeric id, because librdkafka sends all resources to one broker.
 fn check_brokers(resources: &[ConfigResource]) -> Result<(), KafkaError> {
     let mut brokers = resources.iter().filter(|resource| resource.resource_type == ConfigResourceType::Broker);
     if let Some(broker) = brokers.next().filter(|broker| broker.name.parse::<u32>().is_err()) {

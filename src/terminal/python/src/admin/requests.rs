@@ -42,7 +42,7 @@ pub fn read(method: &str, args: Args<'_>) -> Result<AdminRequest, Exception> {
         "describe_consumer_groups" => AdminRequest::DescribeConsumerGroups { groups: names()? },
         "delete_consumer_groups" => AdminRequest::DeleteConsumerGroups { groups: names()? },
         "list_consumer_group_offsets" => {
-            let wanted: Vec<_> = partitions(items.get(1))?.map(|it| it.key()).collect();
+            let wanted: Vec<_> = partitions(items.get(1))?.map(|entry| entry.key()).collect();
             let partitions = (!wanted.is_empty()).then_some(wanted);
             AdminRequest::ListConsumerGroupOffsets {
                 group: items.str(0)?.to_owned(),
@@ -51,18 +51,18 @@ pub fn read(method: &str, args: Args<'_>) -> Result<AdminRequest, Exception> {
             }
         }
         "alter_consumer_group_offsets" => {
-            let offsets = partitions(items.get(1))?.map(|it| {
-                let (key, metadata) = (it.key(), it.metadata.unwrap_or_default());
-                (key, OffsetAndMetadata { offset: it.offset, leader_epoch: it.leader_epoch, metadata })
+            let offsets = partitions(items.get(1))?.map(|entry| {
+                let (key, metadata) = (entry.key(), entry.metadata.unwrap_or_default());
+                (key, OffsetAndMetadata { offset: entry.offset, leader_epoch: entry.leader_epoch, metadata })
             });
             AdminRequest::AlterConsumerGroupOffsets { group: items.str(0)?.to_owned(), offsets: offsets.collect() }
         }
         "list_offsets" => {
-            let partitions = partitions(args.get(0))?.map(|it| (it.key(), offset_spec(it.offset))).collect();
+            let partitions = partitions(args.get(0))?.map(|entry| (entry.key(), offset_spec(entry.offset))).collect();
             AdminRequest::ListOffsets { partitions, read_committed: option }
         }
         "delete_records" => {
-            AdminRequest::DeleteRecords { before: partitions(args.get(0))?.map(|it| (it.key(), it.offset)).collect() }
+            AdminRequest::DeleteRecords { before: partitions(args.get(0))?.map(|entry| (entry.key(), entry.offset)).collect() }
         }
         _ => return Err(Exception::unsupported(format!("AdminClient.{method}()"))),
     })

@@ -23,30 +23,30 @@ pub fn failure(error: &KafkaError) -> Value {
 /// The result of an operation that got its response.
 pub fn success(response: &AdminResponse, lookup: &AdminResponse) -> Value {
     let (name, partition, brief) = (String::clone, TopicPartition::to_string, KafkaError::from_java);
-    let resource = |it: &ConfigResource| format!("{} {}", format!("{:?}", it.resource_type).to_uppercase(), it.name);
+    let resource = |key: &ConfigResource| format!("{} {}", format!("{:?}", key.resource_type).to_uppercase(), key.name);
     let single = |value| vec![(text(""), List(vec![Value::None, value]))];
     let entries = match response {
         AdminResponse::TopicsCreated(all) => result_entries(all, name, topic_error, |_| Value::None),
         AdminResponse::TopicsDeleted(all) | AdminResponse::PartitionsCreated(all) => {
             result_entries(all, name, topic_error, |()| Value::None)
         }
-        AdminResponse::TopicDescriptions(all) => result_entries(all, name, brief, |it| topic(it, lookup)),
-        AdminResponse::Cluster(it) => {
-            single(List(vec![text(&it.cluster_id), optional(it.controller.as_ref(), node), list(&it.nodes, node)]))
+        AdminResponse::TopicDescriptions(all) => result_entries(all, name, brief, |info| topic(info, lookup)),
+        AdminResponse::Cluster(cluster) => {
+            single(List(vec![text(&cluster.cluster_id), optional(cluster.controller.as_ref(), node), list(&cluster.nodes, node)]))
         }
         AdminResponse::Configs(all) => {
             result_entries(all, resource, topic_error, |entries| list(entries, config_entry))
         }
         AdminResponse::ConfigsAltered(all) => result_entries(all, resource, detailed_error, |()| Value::None),
-        AdminResponse::Offsets(all) => result_entries(all, partition, brief, |it| {
-            List(vec![Int(it.offset), Int(it.timestamp_ms), optional(it.leader_epoch.map(i64::from), Int)])
+        AdminResponse::Offsets(all) => result_entries(all, partition, brief, |listed| {
+            List(vec![Int(listed.offset), Int(listed.timestamp_ms), optional(listed.leader_epoch.map(i64::from), Int)])
         }),
         AdminResponse::RecordsDeleted(all) => result_entries(all, partition, brief, |offset| Int(*offset)),
         AdminResponse::Groups { groups, errors } => {
-            let groups = groups.iter().filter(|it| matches!(it.protocol_type.as_str(), "" | "consumer"));
+            let groups = groups.iter().filter(|group| matches!(group.protocol_type.as_str(), "" | "consumer"));
             single(List(vec![list(groups, listing), list(errors, |error| brief(error).to_value())]))
         }
-        AdminResponse::GroupDescriptions(all) => result_entries(all, name, brief, |it| group(it, lookup)),
+        AdminResponse::GroupDescriptions(all) => result_entries(all, name, brief, |info| group(info, lookup)),
         AdminResponse::GroupsDeleted(all) => result_entries(all, name, brief, |()| Value::None),
         AdminResponse::GroupOffsets(all) => single(list(all, |(key, offset)| committed(key, offset.as_ref()))),
         AdminResponse::GroupOffsetsAltered(all) => {
@@ -108,9 +108,9 @@ fn topic(topic: &TopicDescription, cluster: &AdminResponse) -> Value {
         let offline = || List(vec![Int((*id).into()), Value::None, Int(0)]);
         nodes.iter().find(|node| node.id == *id).map_or_else(offline, node)
     };
-    let partitions = list(&topic.partitions, |it| {
-        let leader = optional(it.leader.as_ref(), broker);
-        List(vec![Int(it.partition.into()), leader, list(&it.replicas, broker), list(&it.isr, broker)])
+    let partitions = list(&topic.partitions, |partition| {
+        let leader = optional(partition.leader.as_ref(), broker);
+        List(vec![Int(partition.partition.into()), leader, list(&partition.replicas, broker), list(&partition.isr, broker)])
     });
     List(vec![text(&topic.name), Value::Bytes(topic.id.as_bytes().to_vec()), Bool(topic.is_internal), partitions])
 }
@@ -132,16 +132,16 @@ fn listing(group: &GroupListing) -> Value {
 
 fn group(group: &GroupDescription, listed: &AdminResponse) -> Value {
     let listed = if let AdminResponse::Groups { groups, .. } = listed { &groups[..] } else { &[] };
-    let has_protocol = listed.iter().any(|it| it.group_id == group.group_id && !it.protocol_type.is_empty());
+    let has_protocol = listed.iter().any(|entry| entry.group_id == group.group_id && !entry.protocol_type.is_empty());
     let partitions = |all: &BTreeSet<TopicPartition>| list(all, |key| committed(key, None));
-    let members = list(&group.members, |it| {
+    let members = list(&group.members, |member| {
         List(vec![
-            text(&it.member_id),
-            text(&it.client_id),
-            text(&it.host),
-            optional(it.group_instance_id.as_deref(), text),
-            partitions(&it.assignment),
-            optional(it.target_assignment.as_ref(), partitions),
+            text(&member.member_id),
+            text(&member.client_id),
+            text(&member.host),
+            optional(member.group_instance_id.as_deref(), text),
+            partitions(&member.assignment),
+            optional(member.target_assignment.as_ref(), partitions),
         ])
     });
     let (id, is_simple) = (text(&group.group_id), Bool(!has_protocol && group.members.is_empty()));

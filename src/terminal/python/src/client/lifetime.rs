@@ -23,7 +23,7 @@ impl ClientTable {
     }
 
     /// Destroys the idle clients that were released.
-    pub(super) fn make_room(&mut self, cx: &mut Context<'_>) {
+    pub(super) fn destroy_unreferenced(&mut self, cx: &mut Context<'_>) {
         for id in std::mem::take(&mut self.unreferenced) {
             self.destroy(cx, id);
         }

@@ -13,7 +13,7 @@ impl Config {
             let text = "No `bootstrap.servers` configured: client will not be able to connect to Kafka cluster";
             lines.push((5, "CONFWARN", text.to_owned()));
         }
-        lines.into_iter().map(|(level, fact, text)| (level, fact, format!("[thrd:app]: {text}"))).collect()
+        lines.into_iter().map(|(level, facility, text)| (level, facility, format!("[thrd:app]: {text}"))).collect()
     }
 
     /// Warnings about single properties, in the order of librdkafka's table.

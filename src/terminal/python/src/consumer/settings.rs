@@ -43,7 +43,7 @@ pub(super) fn create_client(cx: &mut Context<'_>, config: &Config) -> Result<RdC
     }
     let options = RdOptions {
         auto_commit: config.flag("enable.auto.commit"),
-        auto_commit_interval_ms: config.millis("auto.commit.interval.ms"),
+        auto_commit_interval_ms: config.unsigned("auto.commit.interval.ms"),
         auto_offset_store: config.flag("enable.auto.offset.store"),
         partition_eof: config.flag("enable.partition.eof"),
     };

@@ -67,7 +67,7 @@ struct Topic {
     refused_until: Time,
 }
 
-/// The first record that the broker rejected or that timed out in a batch, and how many of its partition failed with it.
+/// The partition of the first record that was rejected or timed out in a batch, and how many of its records failed.
 #[derive(Clone, Debug)]
 pub struct BatchFailure {
     pub partition: TopicPartition,

@@ -38,17 +38,17 @@ impl Limits {
     pub fn read(config: &Config) -> Limits {
         let follows_transaction = config.is_set("transactional.id") && !config.is_set("message.timeout.ms");
         let timeout_ms =
-            config.millis(if follows_transaction { "transaction.timeout.ms" } else { "message.timeout.ms" });
+            config.unsigned(if follows_transaction { "transaction.timeout.ms" } else { "message.timeout.ms" });
         let timeout_ms = if timeout_ms == 0 { FOREVER_MS } else { timeout_ms };
         Limits {
-            max_records: config.millis("queue.buffering.max.messages"),
-            max_bytes: config.millis("queue.buffering.max.kbytes") * 1024,
-            max_record_bytes: config.millis("message.max.bytes"),
-            max_batch_records: config.millis("batch.num.messages"),
+            max_records: config.unsigned("queue.buffering.max.messages"),
+            max_bytes: config.unsigned("queue.buffering.max.kbytes") * 1024,
+            max_record_bytes: config.unsigned("message.max.bytes"),
+            max_batch_records: config.unsigned("batch.num.messages"),
             timeout_ms,
-            linger_ms: config.millis("linger.ms").min(timeout_ms - 1),
-            propagation_ms: config.millis("topic.metadata.propagation.max.ms"),
-            sticky_ms: config.millis("sticky.partitioning.linger.ms"),
+            linger_ms: config.unsigned("linger.ms").min(timeout_ms - 1),
+            propagation_ms: config.unsigned("topic.metadata.propagation.max.ms"),
+            sticky_ms: config.unsigned("sticky.partitioning.linger.ms"),
             partitioner: config.partitioner(),
             reports_only_errors: config.flag("delivery.report.only.error"),
         }
@@ -60,9 +60,9 @@ pub fn for_client(config: &Config, limits: &Limits) -> BTreeMap<String, String> 
     let is_idempotent = config.flag("enable.idempotence") || config.is_set("transactional.id");
     // librdkafka times a request out after `socket.timeout.ms`; its `request.timeout.ms` is only sent to the broker.
     let request_ms =
-        config.millis(if config.is_set("request.timeout.ms") { "request.timeout.ms" } else { "socket.timeout.ms" });
+        config.unsigned(if config.is_set("request.timeout.ms") { "request.timeout.ms" } else { "socket.timeout.ms" });
     let numbers = [
-        ("batch.size", config.millis("batch.size").min(limits.max_record_bytes)),
+        ("batch.size", config.unsigned("batch.size").min(limits.max_record_bytes)),
         // The queue enforces librdkafka's limits, so `send` must never wait for memory.
         ("buffer.memory", limits.max_bytes.max(1 << 30)),
         ("delivery.timeout.ms", limits.timeout_ms),
@@ -70,15 +70,15 @@ pub fn for_client(config: &Config, limits: &Limits) -> BTreeMap<String, String> 
         ("max.block.ms", FOREVER_MS),
         (
             "max.in.flight.requests.per.connection",
-            config.millis("max.in.flight").min(if is_idempotent { 5 } else { u64::MAX }),
+            config.unsigned("max.in.flight").min(if is_idempotent { 5 } else { u64::MAX }),
         ),
         ("max.request.size", limits.max_record_bytes + ESTIMATE_SLACK_BYTES),
         ("metadata.max.idle.ms", FOREVER_MS),
         (
             "request.timeout.ms",
-            request_ms.min(config.millis("socket.timeout.ms")).min(limits.timeout_ms - limits.linger_ms),
+            request_ms.min(config.unsigned("socket.timeout.ms")).min(limits.timeout_ms - limits.linger_ms),
         ),
-        ("transaction.timeout.ms", config.millis("transaction.timeout.ms")),
+        ("transaction.timeout.ms", config.unsigned("transaction.timeout.ms")),
     ];
     let mut settings = config.client_settings();
     settings.extend(numbers.map(|(name, value)| (name.to_owned(), value.to_string())));

@@ -35,8 +35,8 @@ impl Shell {
     fn change_directory(&mut self, cx: &mut Context<'_>, name: &str, target: &str) -> bool {
         let path = resolve(&self.cwd, target);
         let home = resolve("", self.variables.get("HOME").unwrap_or("/"));
-        let current = path == self.cwd || path == home || home.starts_with(&format!("{path}/"));
-        if !current && !Files::new(cx).is_directory(&path) {
+        let is_known_directory = path == self.cwd || path == home || home.starts_with(&format!("{path}/"));
+        if !is_known_directory && !Files::new(cx).is_directory(&path) {
             let reason = if Files::new(cx).exists(&path) { "Not a directory" } else { "No such file or directory" };
             let target =
                 if target.contains(char::is_control) { crate::lang::escaped(target) } else { target.to_owned() };

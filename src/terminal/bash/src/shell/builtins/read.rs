@@ -11,7 +11,7 @@ use ottla_world::{Context, Fd, Time};
 const READ_USAGE: &str = "read: usage: read [-ers] [-a array] [-d delim] [-i text] [-n nchars] [-N nchars] [-p prompt] [-t timeout] [-u fd] [name ...]\n";
 
 /// Parses fractional seconds into microseconds, truncating further decimals.
-fn seconds(text: &str) -> Option<u64> {
+fn parse_timeout_us(text: &str) -> Option<u64> {
     let (integer, decimals) = text.split_once('.').unwrap_or((text, ""));
     let digits = |text: &str| text.bytes().all(|b| b.is_ascii_digit());
     if !digits(integer) || !digits(decimals) || (integer.is_empty() && decimals.is_empty()) {
@@ -113,7 +113,7 @@ impl Shell {
             }
             'p' => options.prompt = Some(value.to_owned()),
             't' => {
-                let us = seconds(value).ok_or((format!("{value}: invalid timeout specification"), 1))?;
+                let us = parse_timeout_us(value).ok_or((format!("{value}: invalid timeout specification"), 1))?;
                 options.timeout_us = Some(us);
             }
             'u' => options.request.from = self.descriptor(value)?,

@@ -65,6 +65,7 @@ struct Awk {
     active_ranges: Vec<bool>,
     /// The I/O results of the current record so far.
     results: Vec<IoResult>,
+    /// The number of the current record's writes that have been flushed. A replay skips them.
     printed: usize,
     child: Option<Child>,
     code: u8,

@@ -91,15 +91,15 @@ fn logarithm(x: &BigDecimal, scale: usize) -> Option<BigDecimal> {
 fn sine(x: &BigDecimal, scale: usize) -> Option<BigDecimal> {
     let length = x.with_scale(0).length();
     let scale = scale + GUARD_DIGITS;
-    let half = half_pi(scale + length)?.times(&BigDecimal::from_int(2))?;
-    let turns = x.divide(&half, 0)?;
-    let angle = x.minus(&turns.times(&half)?)?.with_scale(scale);
+    let pi = half_pi(scale + length)?.times(&BigDecimal::from_int(2))?;
+    let half_turns = x.divide(&pi, 0)?;
+    let angle = x.minus(&half_turns.times(&pi)?)?.with_scale(scale);
     let square = angle.times(&angle)?.with_scale(scale).negated();
     let sum = series(angle, &square, scale, |power, n| {
         let next = power.divide(&BigDecimal::from_int(2 * n * (2 * n + 1)), scale)?;
         Some((next.clone(), next))
     })?;
-    let odd = !turns.minus(&turns.divide(&BigDecimal::from_int(2), 0)?.times(&BigDecimal::from_int(2))?)?.is_zero();
+    let odd = !half_turns.minus(&half_turns.divide(&BigDecimal::from_int(2), 0)?.times(&BigDecimal::from_int(2))?)?.is_zero();
     Some(if odd { sum.negated() } else { sum })
 }
 

@@ -224,7 +224,7 @@ pub fn call<'p>(
         ("getpath", [path]) => getpath(run, path, bindings, input, out),
         ("limit", [count, filter]) => limit(run, (count, filter), bindings, input, out),
         ("recurse" | "while" | "until", _) => iterate(run, name, arguments, bindings, input, out),
-        ("range", [from, to, by @ ..]) => range(run, (from, to, by.first()), bindings, input, out),
+        ("range", [from, to, step @ ..]) => range(run, (from, to, step.first()), bindings, input, out),
         ("input", _) => match run.input() {
             Some(value) => out(run, input.derived(value)),
             None => Err("break".into()),
@@ -271,8 +271,8 @@ fn with_values<'p>(
             let earlier: u64 = rows.iter().map(|row| total(row)).sum();
             earlier * values.len() as u64 + total(&values) * rows.len() as u64
         })?;
-        let with = |row: &Vec<Json>| values.iter().map(|v| [std::slice::from_ref(v), row].concat()).collect::<Vec<_>>();
-        rows = rows.iter().flat_map(with).collect();
+        let extend_row = |row: &Vec<Json>| values.iter().map(|v| [std::slice::from_ref(v), row].concat()).collect::<Vec<_>>();
+        rows = rows.iter().flat_map(extend_row).collect();
     }
     for row in rows {
         run.charge(input.value.size())?;
@@ -316,15 +316,15 @@ fn limit<'p>(
     out: Emit<'_, 'p>,
 ) -> EvalResult {
     for count in run.eval_all(count, bindings, &input.value)? {
-        let Json::Number(mut left) = count else { return Err("Invalid arguments".into()) };
-        if left < 1.0 {
+        let Json::Number(mut remaining) = count else { return Err("Invalid arguments".into()) };
+        if remaining < 1.0 {
             continue;
         }
         let label = run.label();
         let outcome = run.run(filter, bindings, input.clone(), &mut |run, item| {
-            left -= 1.0;
+            remaining -= 1.0;
             out(run, item)?;
-            if left < 1.0 { Err(Stop::Break(label)) } else { Ok(()) }
+            if remaining < 1.0 { Err(Stop::Break(label)) } else { Ok(()) }
         });
         match outcome {
             Err(Stop::Break(id)) if id == label => {}
@@ -336,7 +336,7 @@ fn limit<'p>(
 
 fn range<'p>(
     run: &mut Interpreter<'p>,
-    (from, to, by): (&'p Filter, &'p Filter, Option<&'p Filter>),
+    (from, to, step): (&'p Filter, &'p Filter, Option<&'p Filter>),
     bindings: &Scope<'p>,
     input: Item,
     out: Emit<'_, 'p>,
@@ -350,15 +350,15 @@ fn range<'p>(
         values.map(number).collect::<Result<Vec<f64>>>()
     };
     let (from, to) = (numbers(run, from)?, numbers(run, to)?);
-    let by = by.map_or(Ok(vec![1.0]), |by| numbers(run, by))?;
+    let step = step.map_or(Ok(vec![1.0]), |step| numbers(run, step))?;
     for (from, to) in from.iter().flat_map(|from| to.iter().map(move |to| (*from, *to))) {
-        run.meter(|| 1 + by.len() as u64)?;
-        for by in &by {
+        run.meter(|| 1 + step.len() as u64)?;
+        for step in &step {
             let mut at = from;
-            while (*by > 0.0 && at < to) || (*by < 0.0 && at > to) {
+            while (*step > 0.0 && at < to) || (*step < 0.0 && at > to) {
                 run.charge(0)?;
                 out(run, input.derived(Json::Number(at)))?;
-                at += by;
+                at += step;
             }
         }
     }
@@ -570,17 +570,17 @@ fn call_on_array(name: &str, values: &[Json], arguments: &[Json]) -> Result<Json
         ("indices", [Json::Array(part)]) => indices_of(values, part),
         ("indices", [value]) => indices_of(values, std::slice::from_ref(value)),
         ("join", [separator]) => {
-            let mut sum = Json::Null;
+            let mut joined = Json::Null;
             for value in values {
                 let text = match value {
                     Json::Null => Json::from(""),
                     Json::Number(_) | Json::Bool(_) => Json::Text(value.line()),
                     other => other.clone(),
                 };
-                let before = if sum == Json::Null { Json::from("") } else { binary("+", &sum, separator)? };
-                sum = binary("+", &before, &text)?;
+                let before = if joined == Json::Null { Json::from("") } else { binary("+", &joined, separator)? };
+                joined = binary("+", &before, &text)?;
             }
-            if sum == Json::Null { Json::from("") } else { sum }
+            if joined == Json::Null { Json::from("") } else { joined }
         }
         _ => return call_on_any(name, &Json::Array(values.to_vec()), arguments),
     })
@@ -613,12 +613,12 @@ fn call_on_any(name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
         ("contains", _, [part]) => Json::Bool(contains(input, part)?),
         ("setpath", _, [Json::Array(path), value]) => paths::set(input.clone(), path, value.clone())?,
         ("setpath", ..) => return Err("Path must be specified as an array".into()),
-        ("delpaths", _, [Json::Array(results)]) => {
+        ("delpaths", _, [Json::Array(path_list)]) => {
             let path = |path: &Json| match path {
                 Json::Array(path) => Ok(path.clone()),
                 _ => Err(Stop::from("Path must be specified as an array")),
             };
-            paths::delete_paths(input.clone(), results.iter().map(path).collect::<Result<_>>()?)?
+            paths::delete_paths(input.clone(), path_list.iter().map(path).collect::<Result<_>>()?)?
         }
         ("delpaths", ..) => return Err("Paths must be specified as an array".into()),
         ("reverse", Json::Null, _) => Json::Array(Vec::new()),

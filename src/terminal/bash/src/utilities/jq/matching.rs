@@ -39,15 +39,15 @@ fn compile(pattern: &Json, flags: &Json) -> Result<(Regex, bool)> {
             _ => return Err(format!("{letters} is not a valid modifier string").into()),
         }
     }
-    let regex = Regex::new(pattern, Dialect::Perl, options).map_err(|why| {
-        let why = match why.as_str() {
+    let regex = Regex::new(pattern, Dialect::Perl, options).map_err(|reason| {
+        let reason = match reason.as_str() {
             "missing closing parenthesis" => "end pattern with unmatched parenthesis",
             "unmatched closing parenthesis" => "unmatched close parenthesis",
             "missing terminating ] for character class" => "premature end of char-class",
             "quantifier does not follow a repeatable item" => "target of repeat operator is not specified",
             other => other,
         };
-        Stop::from(format!("Regex failure: {why}"))
+        Stop::from(format!("Regex failure: {reason}"))
     })?;
     Ok((regex, letters.contains('g')))
 }

@@ -81,14 +81,14 @@ impl Jq {
         let mut run = Interpreter::new(&program, self.env.clone(), io.cx.wall_ms());
         run.inputs = std::mem::take(&mut self.buffered).into();
         (run.file, run.line) = (self.file.clone(), self.line);
-        let names = variables.iter().fold(Scope::default(), |names, (name, value)| names.set(name, value.clone()));
-        let names = names.set("ARGS", options.args_object());
+        let scope = variables.iter().fold(Scope::default(), |scope, (name, value)| scope.set(name, value.clone()));
+        let scope = scope.set("ARGS", options.args_object());
         let mut next = value.or_else(|| run.input());
         let mut halted = None;
         while let Some(value) = next {
             let item = Item { value, location: ValuePath::Untracked };
             let last = &mut self.last;
-            let outcome = run.run(&program.main, &names, item, &mut |_, item| {
+            let outcome = run.run(&program.main, &scope, item, &mut |_, item| {
                 print(io, &options, &item.value);
                 *last = Some(item.value);
                 Ok(())
@@ -237,8 +237,8 @@ impl Filter for Jq {
                 self.apply(io, Some(Json::Text(text)))
             }
             (true, _) => {
-                let results = Json::Array(std::mem::take(&mut self.buffered));
-                self.apply(io, Some(results))
+                let slurped = Json::Array(std::mem::take(&mut self.buffered));
+                self.apply(io, Some(slurped))
             }
             _ if self.buffered.is_empty() => None,
             _ => self.apply(io, None),

@@ -312,18 +312,18 @@ impl<'a> Parser<'a> {
         self.expect("as")?;
         let pattern = self.pattern()?;
         self.expect("(")?;
-        let first = Box::new(self.pipe()?);
+        let init = Box::new(self.pipe()?);
         self.expect(";")?;
         let names = pattern.names();
-        let next = Box::new(self.with_variables(&names, Self::pipe)?);
+        let update = Box::new(self.with_variables(&names, Self::pipe)?);
         let extract = match is_foreach && self.take(";") {
             true => Some(Box::new(self.with_variables(&names, Self::pipe)?)),
             false => None,
         };
         self.expect(")")?;
         Ok(match is_foreach {
-            true => Filter::Foreach(source, pattern, first, next, extract),
-            false => Filter::Reduce(source, pattern, first, next),
+            true => Filter::Foreach(source, pattern, init, update, extract),
+            false => Filter::Reduce(source, pattern, init, update),
         })
     }
 
@@ -600,7 +600,7 @@ impl<'a> Parser<'a> {
     fn text(&mut self, format: &str) -> Result<Filter> {
         self.at += 1;
         let (mut pieces, mut raw, start) = (Vec::new(), String::new(), self.at);
-        let open = |at: usize| {
+        let unterminated = |at: usize| {
             let expecting = "expecting QQSTRING_TEXT or QQSTRING_INTERP_START or QQSTRING_END";
             (format!("syntax error, unexpected $end, {expecting} (Unix shell quoting issues?)"), at)
         };
@@ -608,7 +608,7 @@ impl<'a> Parser<'a> {
             |raw: &mut String| reader::unescaped(&std::mem::take(raw)).map_err(|reason| (reason.to_owned(), start));
         loop {
             let end = self.text.trim_end().len().saturating_sub(1);
-            let c = self.rest().chars().next().ok_or_else(|| open(end))?;
+            let c = self.rest().chars().next().ok_or_else(|| unterminated(end))?;
             self.at += c.len_utf8();
             match c {
                 '"' => break,
@@ -620,7 +620,7 @@ impl<'a> Parser<'a> {
                 }
                 '\\' => {
                     raw.push('\\');
-                    let escaped = self.rest().chars().next().ok_or_else(|| open(end))?;
+                    let escaped = self.rest().chars().next().ok_or_else(|| unterminated(end))?;
                     self.at += escaped.len_utf8();
                     raw.push(escaped);
                 }

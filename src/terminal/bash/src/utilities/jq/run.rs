@@ -252,11 +252,11 @@ impl<'p> Interpreter<'p> {
             Filter::Binary("//", left, right) => self.alternative(left, right, bindings, input, out),
             Filter::If(condition, yes, no) => self.if_then_else(condition, (yes, no.as_deref()), bindings, input, out),
             Filter::Bind(source, patterns, body) => self.bind(source, patterns, body, bindings, input, out),
-            Filter::Reduce(source, pattern, first, next) => {
-                self.reduce((source, pattern), (first, next), bindings, input, out)
+            Filter::Reduce(source, pattern, init, update) => {
+                self.reduce((source, pattern), (init, update), bindings, input, out)
             }
-            Filter::Foreach(source, pattern, first, next, output) => {
-                self.foreach((source, pattern), (first, next, output.as_deref()), bindings, input, out)
+            Filter::Foreach(source, pattern, init, update, output) => {
+                self.foreach((source, pattern), (init, update, output.as_deref()), bindings, input, out)
             }
             Filter::Define(function, rest) => {
                 self.run(rest, &bindings.with(&function.name, Binding::Function(function)), input, out)
@@ -353,20 +353,20 @@ impl<'p> Interpreter<'p> {
     fn reduce(
         &mut self,
         (source, pattern): (&'p Filter, &'p Pattern),
-        (first, next): (&'p Filter, &'p Filter),
+        (init, update): (&'p Filter, &'p Filter),
         bindings: &Scope<'p>,
         input: Item,
         out: Emit<'_, 'p>,
     ) -> EvalResult {
         let mut state = input.derived(Json::Null);
-        self.run(first, bindings, input.clone(), &mut |_, item| {
+        self.run(init, bindings, input.clone(), &mut |_, item| {
             state = item;
             Ok(())
         })?;
         for value in self.eval_all(source, bindings, &input.value)? {
             let bindings = self.destructure(pattern, value, bindings)?;
             let last = std::mem::replace(&mut state, input.derived(Json::Null));
-            self.run(next, &bindings, last, &mut |run, item| {
+            self.run(update, &bindings, last, &mut |run, item| {
                 run.charge(item.value.size() / 16)?;
                 state = item;
                 Ok(())
@@ -551,13 +551,13 @@ impl<'p> Interpreter<'p> {
     fn foreach(
         &mut self,
         (source, pattern): (&'p Filter, &'p Pattern),
-        (first, next, output): (&'p Filter, &'p Filter, Option<&'p Filter>),
+        (init, update, output): (&'p Filter, &'p Filter, Option<&'p Filter>),
         bindings: &Scope<'p>,
         input: Item,
         out: Emit<'_, 'p>,
     ) -> EvalResult {
         let mut states = Vec::new();
-        self.run(first, bindings, input.clone(), &mut |_, item| {
+        self.run(init, bindings, input.clone(), &mut |_, item| {
             states.push(item);
             Ok(())
         })?;
@@ -566,7 +566,7 @@ impl<'p> Interpreter<'p> {
             self.run(source, bindings, item, &mut |run, value| {
                 let bindings = run.destructure(pattern, value.value, bindings)?;
                 let last = state.clone();
-                run.run(next, &bindings, last, &mut |run, item| {
+                run.run(update, &bindings, last, &mut |run, item| {
                     state = item.clone();
                     match output {
                         Some(output) => run.run(output, &bindings, item, out),

@@ -429,8 +429,8 @@ impl Parser {
                 continue;
             }
             let Some(first) = self.in_bracket(c, &mut set)? else { continue };
-            let ranges = self.peek() == Some('-') && self.chars.get(self.at + 1).is_some_and(|c| *c != ']');
-            if !ranges {
+            let is_range = self.peek() == Some('-') && self.chars.get(self.at + 1).is_some_and(|c| *c != ']');
+            if !is_range {
                 set.ranges.push((first, first));
                 continue;
             }

@@ -83,8 +83,8 @@ impl Program {
         program.instructions.extend(after.map(Instruction::Assert));
         program.instructions.push(Instruction::End);
         program.longest &= dialect != Dialect::Perl;
-        let begins = program.instructions.iter().find(|step| !matches!(step, Instruction::Save(_)));
-        program.anchored = matches!(begins, Some(Instruction::Assert(Assert::Start)));
+        let first_instruction = program.instructions.iter().find(|step| !matches!(step, Instruction::Save(_)));
+        program.anchored = matches!(first_instruction, Some(Instruction::Assert(Assert::Start)));
         let mut first = [false; 256];
         program.first =
             program.mark_first_bytes(0, &mut first, &mut vec![false; program.instructions.len()]).then_some(first);
@@ -161,16 +161,16 @@ impl Program {
             self.add(node)?;
         }
         let split =
-            |once: usize, on: usize| if lazy { Instruction::Split(on, once) } else { Instruction::Split(once, on) };
+            |body: usize, exit: usize| if lazy { Instruction::Split(exit, body) } else { Instruction::Split(body, exit) };
         let Some(max) = max else {
             let start = self.push(Instruction::End)?;
-            let empty = node.may_be_empty().then_some(self.slots);
-            self.slots += usize::from(empty.is_some());
-            if let Some(slot) = empty {
+            let progress_slot = node.may_be_empty().then_some(self.slots);
+            self.slots += usize::from(progress_slot.is_some());
+            if let Some(slot) = progress_slot {
                 self.push(Instruction::Save(slot))?;
             }
             self.add(node)?;
-            if let Some(slot) = empty {
+            if let Some(slot) = progress_slot {
                 self.push(Instruction::CheckProgress(slot))?;
             }
             let end = self.push(Instruction::Jump(start))? + 1;
@@ -192,9 +192,9 @@ impl Program {
         if std::mem::replace(&mut seen[from], true) {
             return true;
         }
-        let mut mark = |predicate: &dyn Fn(char) -> bool, all: bool| {
+        let mut mark = |predicate: &dyn Fn(char) -> bool, includes_non_ascii: bool| {
             for byte in 0..=255u8 {
-                first[usize::from(byte)] |= if byte < 128 { predicate(char::from(byte)) } else { all };
+                first[usize::from(byte)] |= if byte < 128 { predicate(char::from(byte)) } else { includes_non_ascii };
             }
             true
         };

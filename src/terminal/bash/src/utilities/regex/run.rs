@@ -113,9 +113,9 @@ impl<'r> Matcher<'r> {
     fn run(&mut self, step: usize, at: usize, longest: bool) -> Result<Option<usize>, String> {
         let program = self.program;
         let mut best: Option<(usize, Vec<usize>)> = None;
-        let mut jobs = vec![Backtrack::Try(step, at)];
-        while let Some(job) = jobs.pop() {
-            let (mut step, mut at) = match job {
+        let mut stack = vec![Backtrack::Try(step, at)];
+        while let Some(entry) = stack.pop() {
+            let (mut step, mut at) = match entry {
                 Backtrack::Try(step, at) => (step, at),
                 Backtrack::Restore(slot, old) => {
                     self.slots[slot] = old;
@@ -129,11 +129,11 @@ impl<'r> Matcher<'r> {
                         if !self.first_visit(step, at)? {
                             break;
                         }
-                        jobs.push(Backtrack::Try(*second, at));
+                        stack.push(Backtrack::Try(*second, at));
                         step = *first;
                     }
                     Instruction::Save(slot) => {
-                        jobs.push(Backtrack::Restore(*slot, self.slots[*slot]));
+                        stack.push(Backtrack::Restore(*slot, self.slots[*slot]));
                         self.slots[*slot] = at;
                         step += 1;
                     }
@@ -143,12 +143,12 @@ impl<'r> Matcher<'r> {
                             best = Some((at, self.slots.clone()));
                         }
                         if at == self.text.len() {
-                            jobs.clear();
+                            stack.clear();
                         }
                         break;
                     }
                     Instruction::LookAround { .. } | Instruction::Atomic(_) => {
-                        match self.run_submatch(step, at, &mut jobs)? {
+                        match self.run_submatch(step, at, &mut stack)? {
                             Some(next) => (step, at) = next,
                             None => break,
                         }
@@ -195,7 +195,7 @@ impl<'r> Matcher<'r> {
         &mut self,
         step: usize,
         at: usize,
-        jobs: &mut Vec<Backtrack>,
+        stack: &mut Vec<Backtrack>,
     ) -> Result<Option<(usize, usize)>, String> {
         let before = self.slots.clone();
         let (found, next) = match self.program.instructions[step] {
@@ -214,7 +214,7 @@ impl<'r> Matcher<'r> {
             _ => return Ok(None),
         };
         let changed = before.into_iter().enumerate().filter(|(slot, old)| self.slots[*slot] != *old);
-        jobs.extend(changed.map(|(slot, old)| Backtrack::Restore(slot, old)));
+        stack.extend(changed.map(|(slot, old)| Backtrack::Restore(slot, old)));
         Ok(found.map(|at| (next, at)))
     }
 

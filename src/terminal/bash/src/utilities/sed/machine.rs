@@ -98,28 +98,28 @@ fn escape_line(line: &[u8]) -> Vec<u8> {
 
 /// Builds the replacement for a match, applying `\U`, `\L`, `\u`, `\l` and `\E`.
 fn replacement(new: &[Part], line: &[u8], found: &Match) -> Vec<u8> {
-    let (mut out, mut all, mut next) = (Vec::new(), None, None);
+    let (mut out, mut case_mode, mut next_char_case) = (Vec::new(), None, None);
     for part in new {
         let piece: &[u8] = match part {
             Part::Text(text) => text,
             Part::Group(number) => found.text(line, *number),
             Part::Case(case @ ('u' | 'l')) => {
-                next = Some(*case);
+                next_char_case = Some(*case);
                 continue;
             }
             Part::Case(case) => {
-                (all, next) = (Some(*case).filter(|case| *case != 'E'), None);
+                (case_mode, next_char_case) = (Some(*case).filter(|case| *case != 'E'), None);
                 continue;
             }
         };
-        if piece.is_empty() || (all.is_none() && next.is_none()) {
+        if piece.is_empty() || (case_mode.is_none() && next_char_case.is_none()) {
             out.extend_from_slice(piece);
             continue;
         }
         let text = String::from_utf8_lossy(piece);
         let mut chars = text.chars();
-        let first = chars.next().map(|c| (c, next.take().or(all)));
-        for (c, case) in first.into_iter().chain(chars.map(|c| (c, all))) {
+        let first = chars.next().map(|c| (c, next_char_case.take().or(case_mode)));
+        for (c, case) in first.into_iter().chain(chars.map(|c| (c, case_mode))) {
             let changed: String = match case {
                 Some('U' | 'u') => c.to_uppercase().collect(),
                 Some(_) => c.to_lowercase().collect(),
@@ -300,7 +300,7 @@ impl Machine {
                 return Err("a loop without end".to_owned());
             }
             let applies = command.applies(self.number, line, last, &mut self.regex)?;
-            let ranges = command.range_end.is_some() && !command.negated;
+            let is_mid_range = command.range_end.is_some() && !command.negated;
             match &command.action {
                 Action::Block(end) if !applies => at = *end,
                 _ if !applies => {}
@@ -327,7 +327,7 @@ impl Machine {
                 Action::Delete | Action::DeleteFirst => return Ok(CycleEnd::Discard),
                 Action::Change(text) => {
                     // For a range, print the text only once, at its last line.
-                    if !ranges {
+                    if !is_mid_range {
                         let text = text.clone();
                         self.print_line(io, text.strip_suffix(b"\n").unwrap_or(&text), true);
                     }
@@ -386,8 +386,8 @@ impl Machine {
             false => regex.find(line, 0)?.into_iter().collect(),
         };
         let (mut out, mut copied) = (Vec::new(), 0);
-        let expected = if command.global { usize::MAX } else { 1 };
-        let mut hits = all.iter().skip(command.nth - 1).take(expected).peekable();
+        let max_replacements = if command.global { usize::MAX } else { 1 };
+        let mut hits = all.iter().skip(command.nth - 1).take(max_replacements).peekable();
         if hits.peek().is_none() {
             return Ok(());
         }

@@ -77,7 +77,7 @@ impl Commits {
 }
 
 impl KafkaConsumer {
-    /// The arguments are the timeout, offsets, whether those only correct the positions, and the number of the future.
+    /// The arguments are the timeout, offsets, whether to merge them into the current positions, and the future's id.
     pub(super) fn commit(&mut self, cx: &mut Context<'_>, request: &Request<'_>) -> Result<Progress, Exception> {
         let (args, deadline) = (request.args, request.deadline(0)?);
         if request.is_new {
