@@ -79,7 +79,7 @@ pub(crate) fn cards(actors: &[Actor], done: &[(&Task, ActionId)], lab: &Lab) -> 
         if let (Some(actor), Some(run)) = (by_task, run) {
             terminal_overrides.insert(run.terminal, actor);
         }
-        // A task without an actor stays without one, in whichever terminal it was done.
+        // If the program completed a task that has no actor, do not assign it an actor by its terminal.
         let assignable = run.filter(|_| task_actor != Some(None));
         let by_terminal = || {
             assignable

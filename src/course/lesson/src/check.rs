@@ -22,7 +22,7 @@ pub struct Finding(pub String);
 pub struct CheckOptions<'a> {
     /// An error index to compare with what the lesson's tasks print.
     pub errors: Option<&'a ErrorIndex>,
-    /// The most runs of Test under faults that code must pass. Code that must fail is run until it does.
+    /// Limits the number of fault test runs for code that must pass. The limit does not apply to code that must fail.
     pub max_runs: Option<u32>,
     /// Leaves out the slow learner, the generated attempts and the wrong solutions in code, which take most of the time.
     pub is_quick: bool,

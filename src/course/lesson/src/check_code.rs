@@ -1,4 +1,4 @@
-//! The part of `ottla lesson check` that runs Test under faults on a lesson's starter, solution and wrong solutions.
+//! The part of `ottla lesson check` that runs the fault test on a lesson's starter, solution and wrong solutions.
 
 use crate::{Finding, LessonDefinition, TestResult, code::violation_named};
 use ottla_collections::OrderedMap;
@@ -12,7 +12,7 @@ type Files = BTreeMap<String, String>;
 /// Tests versions of a lesson's code. Runs are executed on demand, and their results are cached.
 pub(crate) struct Tester<'l> {
     pub(crate) lesson: &'l LessonDefinition,
-    /// The number of runs that count as a pass, if it is lower than the lesson's.
+    /// Limits the number of runs for code that must pass. Without it, the lesson's own run count applies.
     max_runs: Option<u32>,
     /// The tests so far, by the digest of their files.
     tests: RefCell<OrderedMap<u32, FaultTest>>,

@@ -111,7 +111,7 @@ impl Comparison {
         }
     }
 
-    /// Whether it names the values that a setting must have. `>= 1` only asks for the setting to be there.
+    /// Whether it names the values that a setting must have. `>= 1` only requires that the setting is set.
     pub(crate) fn names_setting(&self) -> bool {
         self.names_values() && !matches!(self.expected, Expected::Between(0 | 1, i64::MAX) | Expected::Has(_))
     }

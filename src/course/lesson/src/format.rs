@@ -219,7 +219,7 @@ pub struct Lesson {
     pub code: LessonCode,
     /// The wrong solutions that the test must catch.
     pub wrong_code: Vec<WrongCode>,
-    /// Its Test under faults.
+    /// The specification of its fault test ("Test under faults" in the UI).
     pub test: Option<TestSpec>,
     /// The goal until which the lab conceals the cause of an incident.
     pub conceal_until: Option<String>,

@@ -146,14 +146,15 @@ impl Progress {
         matches!(event, Event::Done { .. }).then(|| (Time::from_micros(at.at_us), at.inputs))
     }
 
-    /// What the refused attempts of the open step have left in the cluster. `status` is that of its open task.
+    /// Classifies the side effects that the open step's refused attempts have left in the cluster, and logs a detour if they
+    /// can be undone. `status` is the status of the open task.
     pub(crate) fn leftovers(&mut self, context: JudgeContext<'_>, status: Option<&TaskStatus>) -> Leftovers {
         let leftover = Event::Detour { step: self.step(), is_leftover: true };
         let is_recorded = self.0.iter().any(|(_, event)| *event == leftover);
         let refused =
-            status.filter(|status| status.mistake.is_some()).and_then(|it| context.tasks.get(it.number as usize));
+            status.filter(|status| status.mistake.is_some()).and_then(|status| context.tasks.get(status.number as usize));
         if !refused.is_some_and(|task| self.with_attempts(context, task, |attempts| task.can_undo(attempts))) {
-            return match refused.is_some_and(|task| self.with_attempts(context, task, |it| task.is_blocked(it))) {
+            return match refused.is_some_and(|task| self.with_attempts(context, task, |attempts| task.is_blocked(attempts))) {
                 true => Leftovers::Blocking,
                 false if is_recorded => Leftovers::Remaining,
                 false => Leftovers::None,
@@ -368,7 +369,7 @@ fn may_change_cluster(lab: &Lab, action: &Action) -> bool {
         // A consumer changes its group, and a program without Kafka requests may change the ledger or ZooKeeper.
         Action::Program(run) => {
             let is_admin =
-                lab.activity().behavior(run.pid).is_some_and(|it| it.consumer.is_none() && !it.apis.is_empty());
+                lab.activity().behavior(run.pid).is_some_and(|behavior| behavior.consumer.is_none() && !behavior.apis.is_empty());
             run.connected.is_some() && (!is_admin || changes_cluster(lab, run))
         }
         Action::Line(line) => lab.command_line(line.number).is_none(),

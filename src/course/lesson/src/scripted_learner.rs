@@ -14,7 +14,7 @@ use ottla_lab::Lab;
 use ottla_view::{LabInput, LessonStatus, Mistake};
 use std::collections::BTreeSet;
 
-/// How often the learner looks at the lesson while waiting.
+/// The interval at which the lesson's status is polled while waiting.
 const POLL_MS: u64 = 500;
 /// How long a result sentence may take to become true.
 const RESULT_TIMEOUT_MS: u64 = 30_000;
@@ -199,7 +199,7 @@ impl<'l> ScriptedLearner<'l> {
         Ok(())
     }
 
-    /// Does the current task as its button does, and waits until it is accepted.
+    /// Performs the current task, as the task's button in the UI would, and waits until it is accepted.
     pub(crate) fn complete(&mut self, task: &Task) -> Result<(), Blocked> {
         if self.auto_pause.is_some() {
             self.wait_ms(READING_MS);

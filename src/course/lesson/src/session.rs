@@ -172,7 +172,7 @@ impl Session {
         }
     }
 
-    /// The steps that it was too late to complete at the last evaluation, each with its index and explanation.
+    /// The steps that could no longer be completed at the last evaluation, each with its index and explanation.
     pub fn missed(&self) -> &[(u32, String)] {
         &self.missed
     }
@@ -243,7 +243,7 @@ impl Session {
             Some(cause) => (*cause < status.step).then_some(*cause),
             None if status.is_stuck => status.go_back_to.filter(|_| {
                 // Offer an earlier step only if this step's commands were typed as written. Otherwise they are the likelier cause.
-                let mut done = self.tasks.iter().take(self.next_task() as usize).filter(|it| it.step == status.step);
+                let mut done = self.tasks.iter().take(self.next_task() as usize).filter(|task| task.step == status.step);
                 done.all(|task| task.code().is_some() || self.progress.suspects_earlier_step(task, lab))
             }),
             None => status.go_back_to.filter(|_| {
@@ -254,7 +254,7 @@ impl Session {
         LessonStatus { is_completed, go_back_to, results: self.results.to_vec(), ..status }
     }
 
-    /// What refused attempts had left in the cluster at the last [`Session::status`].
+    /// The side effects of refused attempts on the cluster, as of the last [`Session::status`].
     pub fn leftovers(&self) -> Leftovers {
         self.leftovers
     }

@@ -41,7 +41,7 @@ pub(super) struct PowerLosses {
 }
 
 impl PowerLosses {
-    /// Whether the controller knows of every power loss.
+    /// Whether every broker that lost power has registered again.
     pub(super) fn is_empty(&self) -> bool {
         self.pending.is_empty()
     }

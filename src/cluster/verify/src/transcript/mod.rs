@@ -58,7 +58,7 @@ pub fn main(options: &Options) -> ExitCode {
     }
 }
 
-/// Checks every transcript and returns the number of unexpected results.
+/// Checks the transcripts in `paths` and returns the number of unexpected results.
 ///
 /// Known failures do not apply when Kafka's own tools are used. `strict` ignores the `unordered`, `partial`, `mask` and `skip`
 /// flags, which shows where they are unnecessary.

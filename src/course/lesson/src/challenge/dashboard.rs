@@ -9,7 +9,7 @@ use ottla_view::messages::{Dashboard, Panel};
 const MAX_VALUES: u64 = 90;
 /// The shortest period that one value covers.
 const STEP_US: u64 = 5_000_000;
-/// The time in which the applications start. A plot leaves it out if the setup took more than twice as long.
+/// The applications' startup period. A plot leaves it out if the setup took more than twice as long.
 const WARM_UP_US: u64 = 60_000_000;
 
 /// The title and the unit of a panel, if it exists.

@@ -37,14 +37,14 @@ impl Challenge {
         let (specs, mut lab) = (&self.variant.cause().evidence, lab.clone());
         lab.stop_tracking_disks();
         let scripts: Vec<_> =
-            specs.iter().map(|it| lab.spawn_script(&format!("exec 2>&1\n{}", it.command), None)).collect();
+            specs.iter().map(|spec| lab.spawn_script(&format!("exec 2>&1\n{}", spec.command), None)).collect();
         let limit = lab.now().plus_millis(EVIDENCE_TIMEOUT_MS);
         while scripts.iter().any(|script| lab.exit_code(script).is_none()) && lab.step(limit) {}
         let found = specs.iter().zip(&scripts).map(|(spec, script)| {
             let mut evidence = Evidence::default();
             (evidence.text, evidence.command) = (spec.text.clone(), spec.command.clone());
             evidence.lines =
-                Regex::new(&spec.shows).map(|it| excerpts(&lab.take_output(script).0, &it)).unwrap_or_default();
+                Regex::new(&spec.shows).map(|pattern| excerpts(&lab.take_output(script).0, &pattern)).unwrap_or_default();
             evidence
         });
         found.collect()

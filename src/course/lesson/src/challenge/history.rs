@@ -6,7 +6,7 @@ use ottla_lab::{Lab, protocol::LabInput};
 use ottla_view::messages::ActionRow;
 use ottla_world::Time;
 
-/// The lab knows the whole text of at least this many of the latest commands. Each older line counts as a command.
+/// The lab retains the full text of at least this many recent commands. Each older input line is treated as one command.
 const KNOWN_COMMANDS: u64 = 1_000;
 const NOT_FOUND: u8 = 127;
 /// Longer commands are truncated.

@@ -7,7 +7,7 @@ use ottla_prose::{ChallengeKind, FAULT_KINDS};
 pub(super) fn lint(lesson: &Lesson, challenge: &Challenge) -> Vec<String> {
     let (brief, variant) = (&challenge.template.brief, &challenge.variant);
     let mut problems = Vec::new();
-    let mut require = |holds: bool, problem: &str| problems.extend((!holds).then(|| problem.to_owned()));
+    let mut require = |condition: bool, problem: &str| problems.extend((!condition).then(|| problem.to_owned()));
     require(ottla_prose::is_challenge(&lesson.id), "the ID of a challenge starts with challenge-");
     require(brief.kind == ChallengeKind::Build || variant.causes.len() >= 3, "a diagnosis needs at least three causes");
     require(!variant.wrong.is_empty(), "add a destructive shortcut as [[challenge.wrong]]");
@@ -45,7 +45,7 @@ pub(super) fn lint(lesson: &Lesson, challenge: &Challenge) -> Vec<String> {
 
 fn lint_incident(lesson: &Lesson, variant: &Variant, incident: &Incident) -> Vec<String> {
     let mut problems = Vec::new();
-    let mut require = |holds: bool, problem: String| problems.extend((!holds).then_some(problem));
+    let mut require = |condition: bool, problem: String| problems.extend((!condition).then_some(problem));
     incident.panels.iter().for_each(|panel| require(is_panel(panel), format!("there is no panel {panel:?}")));
     let offered = incident.offered_components(&lesson.lab_config());
     for cause in &variant.causes {

@@ -59,14 +59,15 @@ impl Challenge {
         Ok(Lesson { challenge: Some(Arc::new(Challenge { template, variant })), ..lesson })
     }
 
-    /// Whether a recovery from disks has ended the incident's faults and programs, so that a check would mean nothing.
+    /// Whether the lab of a diagnosis challenge was restored from its disks. That ends the incident's faults and programs, so
+    /// the solution can no longer be checked.
     pub fn is_interrupted(&self, lab: &Lab) -> bool {
         let has_recovered = lab.starts_from_disks()
             || lab.entries().iter().any(|entry| matches!(entry.input, LabInput::Reopened { .. }));
         self.template.brief.kind == ChallengeKind::Diagnose && has_recovered
     }
 
-    /// The files that have a tab from the start.
+    /// The files that are open in the editor when the challenge starts.
     pub fn files(&self) -> &[String] {
         &self.variant.files
     }

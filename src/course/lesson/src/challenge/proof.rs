@@ -161,7 +161,7 @@ fn with_code(lesson: &Lesson, actions: Vec<Action>) -> Vec<Action> {
     actions.into_iter().flat_map(expand).collect()
 }
 
-/// Checks a lab, and says how the result differs from the expected one.
+/// Runs the solution check on a lab, and describes how the result differs from the expected one.
 fn difference(challenge: &Arc<Challenge>, lab: &Lab, expected: Expected) -> Option<String> {
     let is_incident = challenge.variant.incident.is_some();
     let mut check = SolutionCheck::new(challenge.clone(), lab);
@@ -201,5 +201,5 @@ fn missing_symptoms(challenge: &Challenge, lab: &Lab) -> Vec<String> {
     let silent = dashboard.panels.first().filter(|panel| incident.threshold().is_some() && !panel.is_firing);
     let alert = silent.map(|panel| format!("the alert does not fire: {} is {}", panel.title, panel.value));
     let unseen = challenge.evidence(lab).into_iter().filter(|evidence| evidence.lines.is_empty());
-    alert.into_iter().chain(unseen.map(|it| format!("`{}` does not show its evidence", it.command))).collect()
+    alert.into_iter().chain(unseen.map(|evidence| format!("`{}` does not show its evidence", evidence.command))).collect()
 }

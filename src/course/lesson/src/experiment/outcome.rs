@@ -18,14 +18,14 @@ use std::fmt;
 pub struct ExperimentOutcome {
     /// The value of each measure, or `none`.
     pub(super) measures: Vec<String>,
-    /// The sentences that fit, each with its index. `lesson check` proves that there is one.
+    /// The explanations whose conditions this run meets, each with its index. `lesson check` requires exactly one.
     pub(super) sentences: Vec<(u32, String)>,
     /// Whether this run meets the conditions of the goal.
     pub(super) meets_goal: bool,
     pub(super) figure: Figure,
     /// The run, as the text after `#/run/`.
     pub(super) link: String,
-    /// All handles and measures, for an author.
+    /// The parameters and measures as `name=value` pairs, for messages to lesson authors.
     #[serde(skip)]
     pub(super) values: String,
 }
@@ -60,7 +60,7 @@ impl ExperimentOutcome {
     }
 }
 
-/// The values on one line, and each sentence that fits on another.
+/// The values on one line, and each matching explanation on its own line.
 impl fmt::Display for ExperimentOutcome {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str(&self.values)?;

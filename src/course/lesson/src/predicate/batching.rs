@@ -141,11 +141,11 @@ mod tests {
                  --throughput 20 --command-property linger.ms={linger} compression.type={codec}"
             )
         };
-        let (first, second) = (run("0", "none"), run("1000", "gzip"));
+        let (unbatched, batched) = (run("0", "none"), run("1000", "gzip"));
         let create = "[1] kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t";
         let row = |when, before, after| Row { when, before, after };
         check(
-            &[create, &first, "@ sleep 2", &second, "@ sleep 2"],
+            &[create, &unbatched, "@ sleep 2", &batched, "@ sleep 2"],
             &[
                 row(
                     r#"{ fewer_requests = { topic = "t", times = 10, records = 40 } }"#,

@@ -1,4 +1,4 @@
-//! Predicates about Kafka Connect: the state of a connector's tasks, and what has arrived at the other end.
+//! Predicates about Kafka Connect: the state of a connector's tasks, and the lines that they copied to a topic or a file.
 
 use super::{Verdict, done_if, topics::no_topic};
 use crate::{Facts, connect::state_name, messages::msg};
@@ -111,7 +111,7 @@ pub(super) fn quote(text: &str) -> String {
 }
 
 impl Facts<'_> {
-    /// Says that no worker is running, and how to restart it if `worker.properties` configures a distributed worker.
+    /// A message that says that no worker is running, and how to restart it if `worker.properties` configures a distributed worker.
     fn no_worker_message(&self) -> String {
         let settings = self.lines_of("worker.properties").unwrap_or_default();
         let is_distributed = settings.iter().any(|line| line.starts_with("config.storage.topic"));
@@ -161,8 +161,8 @@ impl Facts<'_> {
 
     fn why_topic_unused(&self, connector: &str, topic: &str) -> Option<String> {
         let tasks = self.connect_tasks(connector);
-        let uses_it = tasks.iter().flat_map(|(_, task)| &task.topics).any(|name| name == topic);
-        (!uses_it).then(|| msg!(goal_connector_other_topic, connector, topic))
+        let uses_topic = tasks.iter().flat_map(|(_, task)| &task.topics).any(|name| name == topic);
+        (!uses_topic).then(|| msg!(goal_connector_other_topic, connector, topic))
     }
 
     /// Whether the first task failed over. A task that is stopped reports UNASSIGNED, so two RUNNING states in a row

@@ -33,12 +33,12 @@ impl TestPredicate {
 
     pub(super) fn verdict(&self, facts: &Facts<'_>) -> Verdict {
         let Some(result) = &facts.test else { return Verdict::Missing(msg!(goal_code_not_tested).to_owned()) };
-        let (holds, missing) = match self {
+        let (is_met, missing) = match self {
             TestPredicate::TestPassed {} => (result.passed, msg!(goal_test_failed)),
             _ if result.passed => (false, msg!(goal_test_has_no_failure)),
             TestPredicate::TestFound { violation } => (result.has_found(*violation), msg!(goal_test_found_other)),
             TestPredicate::FailingRunOpened {} => (result.opened, msg!(goal_failing_run_not_opened)),
         };
-        done_if(holds, || missing.to_owned())
+        done_if(is_met, || missing.to_owned())
     }
 }

@@ -14,14 +14,14 @@ use crate::{
 use ottla_lab::{Action, ActionId, Lab, ProgramRun};
 use ottla_view::Mistake;
 
-/// How long a program that does not fit gets to report its own error first.
+/// How long to wait for a program's own error before reporting that it does not match the task.
 const FIRST_ERROR_MS: u64 = 500;
 /// How long a consumer that has records gets to fetch and print the rest.
 const OUTPUT_MS: u64 = 2_000;
 /// How long a Kafka Streams application gets to print something. It may first wait for a session timeout.
 const APPLICATION_OUTPUT_MS: u64 = 15_000;
 
-/// A program that must run, whichever tool it is.
+/// A program that must run, described by its role and properties so that any suitable tool can match.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientRequirement {
     pub(super) role: Role,
@@ -48,7 +48,7 @@ impl ClientRequirement {
         self.comparisons.iter().find(|comparison| comparison.subject == subject)
     }
 
-    /// Whether it asks for a result that later tasks build on, and not only for a program to be there.
+    /// Whether it asks for a result that later tasks build on, and not only for a program to be started.
     pub(super) fn has_result(&self) -> bool {
         self.get("exit").is_some() || (self.role == Role::Producer && self.get("records").is_some())
     }
@@ -125,7 +125,7 @@ impl ClientRequirement {
         }
     }
 
-    /// The first way in which a program does not fit.
+    /// Explains the first comparison that a program fails.
     pub(super) fn difference(&self, program: &Program<'_>) -> Option<String> {
         self.comparisons
             .iter()

@@ -33,7 +33,7 @@ pub(super) fn judge(commands: &[FaultCommand], attempts: Attempts<'_>) -> Judgem
         !heals(&fault.input) && !wanted.iter().any(|command| fulfils(attempts.lab, fault, command))
     };
     let last = faults.clone().next_back().filter(|(id, fault)| attempts.is_new(*id) && is_wrong(fault));
-    // A cut in both directions is named by the one that the learner typed.
+    // A bidirectional link fault is two faults at one instant. Report the first wrong one, in the order the learner typed.
     let last = last.and_then(|(last, _)| faults.clone().find(|(id, fault)| id.at_us == last.at_us && is_wrong(fault)));
     match (
         last.and_then(|(_, fault)| to_command(&fault.input)),

@@ -81,7 +81,7 @@ pub(crate) struct Attempts<'a> {
     /// The last action before the task's step opened. Earlier actions count only for their lasting effects, and never
     /// as mistakes.
     pub(crate) opened: ActionId,
-    /// Whether the step has goals, and all are reached. Producers that ran before it opened have then done its work.
+    /// Whether the step has goals, and all are reached. If so, producers that ran before the step opened also count.
     pub(crate) has_reached_goals: bool,
     /// Whether time is paused, so that waiting for an effect is pointless.
     pub(crate) is_paused: bool,
@@ -171,7 +171,7 @@ impl Task {
         self.effect.as_ref().is_some_and(|effect| effect.state.is_some())
     }
 
-    /// Whether it only asks for a producer to be there, for the lines that follow.
+    /// Whether it only asks the learner to start a producer, into which later tasks type records.
     fn starts_producer(&self) -> bool {
         self.client().is_some_and(|client| client.role == Role::Producer && !client.has_result())
     }
@@ -263,7 +263,7 @@ pub(crate) fn tasks(lesson: &Lesson) -> Vec<Task> {
             }
             _ => continue,
         };
-        // `validate` has refused a lesson file in which this fails.
+        // Parse errors can be ignored, because `validate` rejects a lesson file that has them.
         let (effect, mistakes) =
             (Effect::parse(&check, text).unwrap_or_default(), mistakes(&check).unwrap_or_default());
         let (step, terminal, text) = (steps.saturating_sub(1), *terminal, text.clone());

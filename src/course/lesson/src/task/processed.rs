@@ -1,5 +1,5 @@
-//! Judges a task that asks for a record by its result, such as a count in a Kafka Streams application. The learner
-//! chooses the producer and the record.
+//! Judges a task in which the learner produces a record. The verdict depends on the result of processing it, such as a count
+//! in a Kafka Streams application, so the learner may choose the producer and the record.
 
 use super::{
     Attempts, Judgement, Met, Requirement, Task, differs,

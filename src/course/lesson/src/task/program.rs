@@ -137,7 +137,7 @@ impl ProgramRequirement {
                 None => Mistake::Incomplete,
             });
         }
-        // Any unknown option makes a tool fail, which must not pass for the failure that the task is about.
+        // Any unknown option makes a tool fail, which must not count as the failure that the task expects.
         let matters = |extra: &&Argument| {
             self.outcome == Outcome::Failure
                 || self.significant_options.contains(&extra.name)

@@ -151,7 +151,7 @@ impl<'a> Program<'a> {
         self.behavior?.starts.values().map(|start| start.at).min()
     }
 
-    /// Whether a file says how the console producer parses lines. Then only its records show their keys.
+    /// Whether the console producer has `--reader-config`. Its command line then does not show whether it parses keys.
     pub(super) fn has_reader_config(&self) -> bool {
         self.run.command.contains(" --reader-config")
     }
@@ -249,7 +249,7 @@ impl<'a> Program<'a> {
             (starts.iter().all(is_at_end), starts.values().all(|start| start.offset <= start.log_start_offset));
         let positions = [("end", end), ("beginning", beginning), ("middle", !end && !beginning)];
         (is_known || self.records > 0 || self.run.exit.is_some())
-            .then(|| positions.iter().filter(|(_, holds)| *holds).map(|(name, _)| (*name).to_owned()).collect())
+            .then(|| positions.iter().filter(|(_, applies)| *applies).map(|(name, _)| (*name).to_owned()).collect())
     }
 }
 

@@ -56,11 +56,11 @@ impl Task {
 
     /// Whether the task is judged by its faults, and the learner's last fault is one of them.
     pub(super) fn has_some_faults(&self, attempts: Attempts<'_>) -> bool {
-        let is_started = |item: &Requirement| matches!(item, Requirement::Faults(fault_commands) if is_partly_done(fault_commands, attempts));
+        let is_started = |requirement: &Requirement| matches!(requirement, Requirement::Faults(fault_commands) if is_partly_done(fault_commands, attempts));
         self.effect.is_none() && self.requirements.iter().any(is_started)
     }
 
-    /// Whether the last program is running and fits the task, which asks for more of its kind.
+    /// Whether the learner's last program is running, and the task needs more instances of it.
     pub(super) fn needs_more_instances(&self, attempts: Attempts<'_>) -> bool {
         let running = attempts.unclaimed_programs().last().map(|(_, run)| run).filter(|run| run.exit.is_none());
         let mut client_and_run = self.client().zip(running).into_iter();
@@ -84,7 +84,7 @@ fn has_lasting_effect(lab: &Lab, id: ActionId, action: &Action) -> bool {
 fn has_changed_cluster(lab: &Lab, run: &ProgramRun) -> bool {
     let Some(behavior) = lab.activity().behavior(run.pid) else { return false };
     let has_produced = || lab.activity().acknowledged().values().flatten().any(|batch| batch.pid == run.pid);
-    // A console consumer without a group of the learner's choice gets a new one on each run.
+    // Without an explicit group ID, the console consumer joins a new group on each run.
     let group = lab.activity().members().get(run.pid).map(|member| member.group.as_str());
     let has_group = group.is_some_and(|group| !group.is_empty() && !group.starts_with("console-consumer-"));
     match (&behavior.producer, &behavior.consumer) {
@@ -103,7 +103,7 @@ fn is_record(lab: &Lab, id: ActionId, line: &TypedLine) -> bool {
         Action::Program(run) if run.terminal == line.terminal => Some(run),
         _ => None,
     });
-    programs.next_back().and_then(|run| lab.activity().behavior(run.pid)).is_some_and(|item| item.producer.is_some())
+    programs.next_back().and_then(|run| lab.activity().behavior(run.pid)).is_some_and(|behavior| behavior.producer.is_some())
 }
 
 /// Whether a command may have changed a file or the shell, which the next attempt may rely on. Any unfamiliar one may have.

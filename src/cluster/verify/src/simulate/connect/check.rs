@@ -54,7 +54,7 @@ mod tests {
         };
         let (running, failed) = (Some(ConnectState::Running), Some(ConnectState::Failed));
         let results = [[running, None], [None, None], [failed, None], [running, running]]
-            .map(|it| tasks(&it.map(worker)).is_ok());
+            .map(|states| tasks(&states.map(worker)).is_ok());
         assert_eq!(results, [true, false, false, false]);
     }
 }

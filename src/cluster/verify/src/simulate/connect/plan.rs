@@ -1,4 +1,4 @@
-//! Everything that a seed decides: the configuration, the REST requests and the faults.
+//! The plan of a Connect run, derived from its seed: the configuration, the REST requests and the faults.
 
 use crate::simulate::deployment::{
     self, Action, BROKERS, FAULT_PHASE_MS, LINE_INTERVAL_MS, SESSION_TIMEOUT_MS, broker_faults, schedule,

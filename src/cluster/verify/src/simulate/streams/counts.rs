@@ -49,8 +49,8 @@ impl Counts {
         self.check(is_exact).map_err(Violation::ExactlyOnce)
     }
 
-    fn check(&self, holds: impl Fn(u64, &[u64]) -> bool) -> Result<(), String> {
-        match self.0.iter().find(|(_, (occurrences, updates))| !holds(*occurrences, updates)) {
+    fn check(&self, is_valid: impl Fn(u64, &[u64]) -> bool) -> Result<(), String> {
+        match self.0.iter().find(|(_, (occurrences, updates))| !is_valid(*occurrences, updates)) {
             Some((word, (occurrences, updates))) => {
                 Err(format!("{word} occurs {occurrences} times, and has the counts {updates:?}"))
             }

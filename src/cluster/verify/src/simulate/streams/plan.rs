@@ -1,4 +1,4 @@
-//! Everything that a seed decides: the configuration, the input and the faults.
+//! The plan of a Streams run, derived from its seed: the configuration, the input and the faults.
 
 use super::Guarantee;
 use crate::simulate::class::pick;

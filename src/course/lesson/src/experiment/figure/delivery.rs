@@ -1,4 +1,4 @@
-//! Figures with one column per record, which follow it to the replicas or to the ledger.
+//! Figures with one column per record, which show whether the record reached the replicas or the order ledger.
 
 use super::{Figure, FigureCell, FigureInput, FigureRow, MAX_COLUMNS, Tone, count};
 use crate::messages::msg;
