@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 pub struct TaskCheck {
     /// The outcome that completes the task, if it differs from the default for the program.
     pub expect: Option<Outcome>,
-    /// An option, such as `--group`, that takes any name that the lesson has not used yet.
+    /// An option, such as `--group`, for which the learner may choose any name that the lesson's other tasks do not use.
     pub free: Option<String>,
     /// Whether the bootstrap address of a command, or the text of typed records, must equal the task's.
     pub exact: bool,

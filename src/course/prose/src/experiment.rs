@@ -32,7 +32,7 @@ pub struct Experiment {
     pub sweep: Option<String>,
     /// The numbers that are read from each run.
     pub measure: Vec<ExperimentMeasure>,
-    /// The explanations, of which exactly one fits each run.
+    /// The explanations. Each run must meet the conditions of exactly one.
     pub sentence: Vec<ExperimentSentence>,
     /// An optional result for the learner to reach.
     pub goal: Option<ExperimentGoal>,
@@ -56,7 +56,7 @@ pub struct ExperimentHandle {
     pub inserts: Option<Vec<String>>,
     /// The value that it starts with.
     pub initial: String,
-    /// Whether it is dragged in the figure. Each value is then the number of columns before it.
+    /// Whether the control is a marker that the learner drags in the figure. Its value is the number of columns before it.
     #[serde(default)]
     pub in_figure: bool,
 }

@@ -36,8 +36,8 @@ pub fn split_front_matter(text: &str) -> Option<(&str, &str)> {
         end += line.len();
         (line.trim_end() == "+++").then_some((start, end))
     });
-    let (first, second) = (fences.next()?, fences.next()?);
-    text[..first.0].trim().is_empty().then(|| (&text[first.1..second.0], &text[second.1..]))
+    let (opening, closing) = (fences.next()?, fences.next()?);
+    text[..opening.0].trim().is_empty().then(|| (&text[opening.1..closing.0], &text[closing.1..]))
 }
 
 impl Prose {

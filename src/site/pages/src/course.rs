@@ -1,4 +1,4 @@
-//! The course as templates and the search index see it.
+//! Loads the course data for the templates and the search index.
 
 use crate::{
     error::{Error, read},

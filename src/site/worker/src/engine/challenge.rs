@@ -86,7 +86,7 @@ impl Engine {
         is_new.then(|| IncidentUpdate::Dashboard(dashboard).into())
     }
 
-    /// Ends an incident whose last check found the repair, and sends its debrief.
+    /// Ends the incident and sends its debrief, if the last check found that it is repaired.
     pub(super) fn resolve_incident(&mut self) -> Vec<WorkerUpdate> {
         let is_repaired = |check: &&Check| check.runs.report().incident_outcome(true) != IncidentOutcome::Open;
         if self.check.as_deref().filter(is_repaired).is_none() {

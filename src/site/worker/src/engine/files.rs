@@ -1,4 +1,4 @@
-//! Answers the Files dialog, and accounts for uploads in what the engine stores and sends.
+//! Handles the requests of the Files dialog, and accounts for uploads in what the engine stores and sends.
 
 use super::Engine;
 use ottla_lab::uploaded_bytes;
@@ -30,7 +30,7 @@ impl Engine {
     }
 }
 
-/// An input as the timeline gets it: an upload without its content, which the window does not need.
+/// Copies an input for the timeline, omitting the content of an upload, which the window does not need.
 pub(super) fn for_timeline(input: &LabInput) -> LabInput {
     match input {
         LabInput::Upload { path, .. } => LabInput::Upload { path: path.clone(), content: FileContent::default() },

@@ -88,7 +88,7 @@ pub struct Engine {
     /// `None` if the lab is not saved. Disk changes are then not tracked.
     lab_writer: Option<LabWriter>,
     run_writer: RunWriter,
-    /// Stores the disks that the run recovered from, or deletes those of an earlier lab.
+    /// A pending write that stores the disks that the run recovered from, or deletes those of an earlier lab.
     recovery_op: Option<StoreOp>,
     playback: Playback,
     terminals: u32,

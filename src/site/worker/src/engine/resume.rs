@@ -17,7 +17,7 @@ use ottla_view::messages::{Notice, RecoveryReason, ResumeUpdate, SessionUpdate, 
 use ottla_world::{Content, JournalEntry, JournalHeader, Time};
 use serde::{Deserialize, Serialize};
 
-/// The largest disks of which a [`Recovery`] stores a copy. Without that copy, the next reload cannot replay and recovers again.
+/// The maximum total size of the disks that a [`Recovery`] copies. Without a copy, the next reload must recover again.
 const MAX_RECOVERY_DISK_BYTES: u64 = 4 << 20;
 /// A resume point that is further ahead of the lab's record than this (a year) is damaged.
 const MAX_IDLE_US: u64 = 365 * 24 * 3_600 * 1_000_000;
@@ -46,7 +46,7 @@ struct Recovery {
     /// The disks, unless they were too large.
     origin: Option<JournalHeader>,
     screen: Screen,
-    /// The commands that restart the programs which it ended.
+    /// The commands that restart the programs that the recovery stopped.
     #[serde(default)]
     programs: Vec<(u32, String)>,
 }

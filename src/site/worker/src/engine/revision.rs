@@ -29,7 +29,7 @@ impl Engine {
         self.outdated_revision.is_some()
     }
 
-    /// Compares the lesson with the one that the lab was saved with.
+    /// Marks the lab as outdated, and disables auto-pause, if it was saved with another revision of the lesson's steps.
     pub(super) fn check_revision(&mut self, meta: &Meta) {
         let stored = stored_revision(meta);
         if self.definition().is_some_and(|lesson| lesson.revision.steps != stored) {

@@ -36,7 +36,7 @@ pub(super) struct CodeState {
     selection: Option<Selection>,
     /// The step in which the restored editor was open, until the window has been notified.
     restored_step: Option<u32>,
-    /// The tabs of a challenge, as the window has them.
+    /// The challenge's tabs that were last sent to the window.
     pub(super) last_tabs: Option<ottla_view::messages::FileTabs>,
     /// The test in progress.
     test: Option<Box<FaultTest>>,
@@ -54,7 +54,7 @@ impl CodeState {
 }
 
 impl Engine {
-    /// Continues with the source files of `lab`, from the value under [`code_key`] if there is one.
+    /// Restores the source files of `lab`, from the value under [`code_key`] if there is one.
     pub fn restore_code(&mut self, lab: &str, stored: Option<&str>) {
         self.code.lab = Some(lab.to_owned());
         self.code.workspace = stored.map(Workspace::parse).unwrap_or_default();

@@ -34,7 +34,7 @@ pub(super) fn waiting(lab: &Lab) -> impl Iterator<Item = Nano<'_>> {
 
 impl Nano<'_> {
     /// Whether other commands wait for it: the rest of its line or script, or lines that were pasted after it.
-    pub(super) fn has_followers(&self, lab: &Lab) -> bool {
+    pub(super) fn has_queued_commands(&self, lab: &Lab) -> bool {
         let Some(terminal) = self.terminal else { return false };
         let running = lab.running().into_iter().nth(terminal as usize).flatten();
         let last_line = lab.entries().iter().rev().find_map(|entry| match &entry.input {
@@ -47,8 +47,8 @@ impl Nano<'_> {
         !running.zip(last_line).is_some_and(|(running, line)| running.command.trim() == line && is_alone(line))
     }
 
-    /// The input that ends it. `draft` is the editor's text, if that differs from the disk.
-    pub(super) fn answer(&self, lab: &Lab, draft: Option<&str>, exit: Exit) -> LabInput {
+    /// The lab input that makes this `nano` exit. `draft` is the editor's text, if that differs from the disk.
+    pub(super) fn exit_input(&self, lab: &Lab, draft: Option<&str>, exit: Exit) -> LabInput {
         let text = match draft {
             Some(draft) => Some(text_file::encode(lab, self.path, draft)),
             None => text_file::raw(lab, self.path),
@@ -59,7 +59,7 @@ impl Nano<'_> {
             _ if is_changed => LabInput::Edited { pid: self.pid, text },
             (Exit::Saved, _) if is_new => LabInput::Edited { pid: self.pid, text: Some(String::new()) },
             // The commands that follow expect an edited file, so they are cancelled.
-            (Exit::Closed, Some(terminal)) if self.has_followers(lab) => LabInput::Interrupt { terminal },
+            (Exit::Closed, Some(terminal)) if self.has_queued_commands(lab) => LabInput::Interrupt { terminal },
             _ => LabInput::Edited { pid: self.pid, text: None },
         }
     }

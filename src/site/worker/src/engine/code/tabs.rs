@@ -112,7 +112,7 @@ impl Engine {
         updates
     }
 
-    /// Continues with the stored tabs. A new lab has other files, so it starts without any.
+    /// Restores the stored tabs. A new lab has other files, so it starts without any.
     pub(super) fn restore_tabs(&mut self) {
         let workspace = &mut self.code.workspace;
         if !self.restored && !workspace.tabs.is_empty() {
@@ -204,8 +204,8 @@ impl Engine {
     fn end_nano(&mut self, is_wanted: impl Fn(&Nano<'_>) -> bool, exit: Exit) -> Vec<WorkerUpdate> {
         self.sync_workspace();
         let (lab, workspace) = (self.newest(), &self.code.workspace);
-        let answer = |nano: Nano<'_>| nano.answer(lab, workspace.draft(nano.path), exit);
-        let inputs: Vec<LabInput> = nano::waiting(lab).filter(is_wanted).map(answer).collect();
+        let exit_input = |nano: Nano<'_>| nano.exit_input(lab, workspace.draft(nano.path), exit);
+        let inputs: Vec<LabInput> = nano::waiting(lab).filter(is_wanted).map(exit_input).collect();
         inputs.iter().flat_map(|input| self.apply_for_editor(input)).collect()
     }
 

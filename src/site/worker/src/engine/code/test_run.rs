@@ -1,5 +1,5 @@
 //! Shows a failing run of Test under faults or of a challenge's check. It has an engine of its own, so the
-//! learner's run waits unchanged.
+//! learner's run is paused and unchanged.
 
 use super::Engine;
 use crate::engine::{FORCE_UPDATE_US, history::Player, link::replay_from_start};

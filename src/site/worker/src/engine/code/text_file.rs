@@ -28,7 +28,7 @@ pub(super) fn is_missing(lab: &Lab, path: &str) -> bool {
     lab.download(path) == Err(FileError::NotFound)
 }
 
-/// Gives the editor's text the byte order mark of the file that it replaces, and the line ending of its first line.
+/// Encodes the editor's text like the file that it replaces: with that file's byte order mark, if any, and its first line ending.
 pub(super) fn encode(lab: &Lab, path: &str, text: &str) -> String {
     let before = raw(lab, path).unwrap_or_default();
     let mark = if before.starts_with(BYTE_ORDER_MARK) { BYTE_ORDER_MARK } else { "" };

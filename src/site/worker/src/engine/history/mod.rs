@@ -57,7 +57,7 @@ impl History {
         self.rewound.is_some()
     }
 
-    /// The newest moment, if it is not the one that is shown.
+    /// The snapshot of the newest state, while the run is rewound.
     pub(super) fn newest(&mut self) -> Option<&mut Snapshot> {
         self.rewound.as_mut().map(|rewound| &mut *rewound.newest)
     }

@@ -37,8 +37,8 @@ impl Engine {
     fn replay_with(&self, change: &Variation) -> Option<Player> {
         let newest = self.newest();
         let mut entries = newest.entries().to_vec();
-        let index_of = |at_us: u64, did: &LabInput| {
-            newest.entries().iter().position(|entry| entry.at.as_micros() == at_us && entry.input == *did)
+        let index_of = |at_us: u64, input: &LabInput| {
+            newest.entries().iter().position(|entry| entry.at.as_micros() == at_us && entry.input == *input)
         };
         let from = match change {
             Variation::Deed { at_us, did, instead } => {
@@ -51,9 +51,9 @@ impl Engine {
             }
             Variation::Deeds(all) => {
                 let mut first = entries.len();
-                for (at_us, did, instead) in all {
-                    let index = index_of(*at_us, did)?;
-                    entries[index].input = instead.clone();
+                for (at_us, original, replacement) in all {
+                    let index = index_of(*at_us, original)?;
+                    entries[index].input = replacement.clone();
                     first = first.min(index);
                 }
                 first
@@ -205,7 +205,7 @@ impl OutcomeTracker {
             out_of_order: view.ledger.out_of_order,
             refused: lab.ledger().refused_records(),
             fetched_again: activity.fetched_again(),
-            revoked: activity.members().assignment_spans().iter().filter(|hold| hold.to.is_some()).count() as u64,
+            revoked: activity.members().assignment_spans().iter().filter(|span| span.to.is_some()).count() as u64,
             waited_ms: self.outcome.waited_ms,
         };
         let mut partitions =
