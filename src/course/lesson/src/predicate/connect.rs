@@ -111,7 +111,7 @@ pub(super) fn quote(text: &str) -> String {
 }
 
 impl Facts<'_> {
-    /// A message that says that no worker is running, and how to restart it if `worker.properties` configures a distributed worker.
+    /// Explains that no worker is running, and how to restart it if `worker.properties` configures a distributed worker.
     fn no_worker_message(&self) -> String {
         let settings = self.lines_of("worker.properties").unwrap_or_default();
         let is_distributed = settings.iter().any(|line| line.starts_with("config.storage.topic"));

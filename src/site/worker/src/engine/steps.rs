@@ -1,4 +1,4 @@
-//! The steps and tasks of the open lesson. The engine alone decides on them, and sends the page each new verdict.
+//! The steps and tasks of the open lesson. The engine judges them, and sends the page each new verdict.
 
 use super::{Engine, FORCE_UPDATE_US};
 use ottla_lesson::{LessonDefinition, Session};
@@ -60,7 +60,7 @@ impl Engine {
         }
     }
 
-    /// The messages with which the page shows an earlier moment as the present.
+    /// The updates that reset the page to the earlier state from which the run continues.
     fn restart_updates(&mut self) -> Vec<WorkerUpdate> {
         let mut updates = vec![LessonUpdate::Again { terminals: self.terminals }.into()];
         updates.extend(self.screen.messages());

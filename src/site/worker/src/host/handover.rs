@@ -58,7 +58,7 @@ pub(super) struct Handover {
     awaited: [Option<u32>; 2],
 }
 
-/// How a new lab began.
+/// The initial conditions of a new lab, needed to recreate it.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Opened {
     /// Whether it has a slot in the storage. If not, the lab that is stored there is another one.

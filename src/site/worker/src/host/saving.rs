@@ -64,7 +64,7 @@ impl SaveQueue {
         self.writing && self.failure.is_none()
     }
 
-    /// Takes the next batch at the next tick, so that a reload right after an input still finds it.
+    /// Schedules a save for the next tick, so that a reload right after an input still finds it.
     pub(super) fn save_soon(&mut self) {
         if self.failure.is_none() {
             self.last_save_ms = f64::MIN;
@@ -76,7 +76,7 @@ impl SaveQueue {
         self.awaited = Some(AwaitedSave { id, is_queued: false });
     }
 
-    /// Writes with the token of the worker that this one replaces.
+    /// Adopts the writer token of the worker that this one replaces.
     pub(super) fn adopt_writer(&mut self, writer: Option<u64>) {
         self.writer = writer;
     }
