@@ -1,8 +1,8 @@
 //! The engine's interface to a Python interpreter.
 //!
 //! The interpreter runs outside the engine, in a wasm instance or a child process, so that a program that exhausts memory or the
-//! stack ends alone. This crate has the messages between the two sides and the engine's handle, [`Interpreter`]. It does not link
-//! the interpreter: the host program registers a [`Backend`].
+//! stack cannot crash the engine. This crate has the messages between the two sides and the engine's handle, [`Interpreter`]. It
+//! does not link the interpreter: the host program registers a [`Backend`].
 
 mod backend;
 mod handle;

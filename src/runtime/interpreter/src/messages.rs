@@ -29,7 +29,7 @@ pub struct Project {
     pub main: Option<String>,
     /// With `python3 -m`, the package of the program's module.
     pub package: Option<String>,
-    /// The first value of `sys.path`.
+    /// The initial value of `sys.path`.
     pub search_path: Vec<String>,
     /// Each file's source code with `\n` line endings, or a sentence that says why it cannot be imported.
     pub files: BTreeMap<String, Result<String, String>>,

@@ -29,7 +29,7 @@ pub fn parse_properties(text: &str) -> BTreeMap<String, String> {
     properties
 }
 
-/// The `[ottla]` line for a file that Java does not read as its author sees it. Invalid UTF-8 in `text` has been replaced.
+/// The `[ottla]` line for a file whose encoding Java misreads. Invalid UTF-8 in `text` has been replaced.
 pub(crate) fn encoding_hint(path: &str, text: &str) -> Option<String> {
     if text.contains('\0') {
         return Some(msg!(hint_properties_utf16, path));

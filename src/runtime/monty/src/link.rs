@@ -18,7 +18,7 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
-/// A fault test starts the same few programs hundreds of times.
+/// The number of linked programs to cache. A fault test starts the same few programs hundreds of times.
 const CACHED_PROGRAMS: usize = 4;
 
 /// Runs `_ottla.py`, whose globals the session passes as `_ot_core`.
@@ -68,7 +68,7 @@ struct Linker {
 
 struct Module {
     items: &'static [Item],
-    /// The indexes of the kept items, each alone and with the index of each kept member.
+    /// The indexes of the kept code: `(item, None)` for an item, and `(item, Some(member))` for a class member.
     kept: BTreeSet<(usize, Option<usize>)>,
     /// The global names that the kept items use, with the code that binds those that the runtime provides.
     globals: BTreeMap<String, String>,

@@ -23,14 +23,14 @@ pub(crate) struct Rewritten<'a> {
 
 pub(crate) fn rewrite<'a>(source: &str, project: &'a Project) -> Result<Rewritten<'a>, Rejection> {
     let mut shared = Shared { own_modules: own_modules(project), ..Shared::default() };
-    let first = rewrite_reachable(source, project, &shared)?;
-    let is_alone = first.files.is_empty() && first.main.uses.own_modules.is_empty();
-    if is_alone && !first.main.uses.modules.contains("configparser") {
-        return Ok(first);
+    let first_pass = rewrite_reachable(source, project, &shared)?;
+    let is_single_file = first_pass.files.is_empty() && first_pass.main.uses.own_modules.is_empty();
+    if is_single_file && !first_pass.main.uses.modules.contains("configparser") {
+        return Ok(first_pass);
     }
     // How a file is rewritten depends on what the others define, which is known only now.
-    shared.add(&first.main, false);
-    first.files.values().flatten().for_each(|item| shared.add(item, true));
+    shared.add(&first_pass.main, false);
+    first_pass.files.values().flatten().for_each(|item| shared.add(item, true));
     rewrite_reachable(source, project, &shared)
 }
 

@@ -6,7 +6,7 @@ use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
-/// A fault test starts the same few programs hundreds of times.
+/// The number of programs to cache. A fault test starts the same few programs hundreds of times.
 const CAPACITY: usize = 4;
 /// Larger dumps are not cached.
 const MAX_DUMP_SIZE: usize = 1024 * 1024;

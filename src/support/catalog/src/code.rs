@@ -66,10 +66,10 @@ pub(crate) fn module(english: &[File], language: &str, translated: &[File]) -> R
     }
 }
 
-/// The messages of some files, by their id as `spell` writes it.
+/// The messages of some files, keyed by `to_key` of their id.
 pub(crate) fn parse(
     files: &[File],
-    spell: fn(&str) -> String,
+    to_key: fn(&str) -> String,
 ) -> Result<BTreeMap<String, Pattern<&str>>, CatalogError> {
     let mut messages = BTreeMap::new();
     for (file, text) in files {
@@ -82,7 +82,7 @@ pub(crate) fn parse(
             let invalid = |reason: &str| CatalogError::Message(message.id.name.to_owned(), reason.to_owned());
             let value = message.value.filter(|_| message.attributes.is_empty());
             let value = value.ok_or_else(|| invalid("attributes are not supported"))?;
-            if messages.insert(spell(message.id.name), value).is_some() {
+            if messages.insert(to_key(message.id.name), value).is_some() {
                 return Err(invalid("it is defined twice"));
             }
         }

@@ -3,7 +3,7 @@
 use crate::sort::permute;
 use std::cmp::Ordering;
 
-/// The index of no node.
+/// The sentinel index for a missing parent, child or root.
 const NONE: u32 = u32::MAX;
 const LEFT: usize = 0;
 const RIGHT: usize = 1;

@@ -24,19 +24,19 @@ pub enum TextError {
 pub fn text_of(bytes: &[u8]) -> Result<String, TextError> {
     // Our files start with an ASCII character, so a zero in the first two bytes means UTF-16 even without a byte order
     // mark.
-    let wide = match bytes {
+    let utf16 = match bytes {
         [0xff, 0xfe, rest @ ..] => Some((rest, true)),
         [0xfe, 0xff, rest @ ..] => Some((rest, false)),
         [(1..), 0, ..] => Some((bytes, true)),
         [0, (1..), ..] => Some((bytes, false)),
         _ => None,
     };
-    let text = match wide {
-        Some((rest, low_first)) => {
-            let unit = if low_first { u16::from_le_bytes } else { u16::from_be_bytes };
+    let text = match utf16 {
+        Some((rest, is_little_endian)) => {
+            let unit = if is_little_endian { u16::from_le_bytes } else { u16::from_be_bytes };
             let (pairs, odd) = rest.as_chunks::<2>();
-            let letters: Result<String, _> = char::decode_utf16(pairs.iter().copied().map(unit)).collect();
-            letters.ok().filter(|_| odd.is_empty()).ok_or(TextError::Encoding { line: 1 })?
+            let decoded: Result<String, _> = char::decode_utf16(pairs.iter().copied().map(unit)).collect();
+            decoded.ok().filter(|_| odd.is_empty()).ok_or(TextError::Encoding { line: 1 })?
         }
         None => str::from_utf8(bytes).map(str::to_owned).map_err(|error| {
             let before = bytes.iter().take(error.valid_up_to());
@@ -69,7 +69,7 @@ mod tests {
     #[test]
     fn every_supported_encoding_decodes_to_the_same_text() {
         let text = "{\"a\": 1}\n\nZo\u{eb} \u{1f980}\n";
-        let wide = |to: fn(u16) -> [u8; 2], mark: &str| {
+        let utf16 = |to: fn(u16) -> [u8; 2], mark: &str| {
             format!("{mark}{text}").encode_utf16().flat_map(to).collect::<Vec<u8>>()
         };
         let mark = "\u{feff}";
@@ -80,10 +80,10 @@ mod tests {
             ("mixed", text.replacen('\n', "\r\n", 1).into()),
             ("twice converted", text.replace('\n', "\r\r\n").into()),
             ("an old Macintosh", text.replace('\n', "\r").into()),
-            ("UTF-16", wide(u16::to_le_bytes, mark)),
-            ("UTF-16, the other way round", wide(u16::to_be_bytes, mark)),
-            ("UTF-16 without a mark", wide(u16::to_le_bytes, "")),
-            ("both without a mark", wide(u16::to_be_bytes, "")),
+            ("UTF-16", utf16(u16::to_le_bytes, mark)),
+            ("UTF-16, the other way round", utf16(u16::to_be_bytes, mark)),
+            ("UTF-16 without a mark", utf16(u16::to_le_bytes, "")),
+            ("both without a mark", utf16(u16::to_be_bytes, "")),
         ] {
             assert_eq!(text_of(&bytes).as_deref(), Ok(text), "{how}");
         }

@@ -4,7 +4,7 @@ use super::Error;
 use crate::{Response, Url};
 use ottla_world::{Context, Fd};
 
-/// What is known of a transfer.
+/// The results of a transfer, from which the `-w` variables are computed.
 #[derive(Clone, Debug, Default)]
 pub struct Summary {
     pub typed_url: String,

@@ -34,7 +34,7 @@ pub enum ParseError {
     BadChunk,
 }
 
-/// What the bytes that a socket has received so far hold.
+/// Whether a socket's receive buffer contains a complete request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scan {
     /// More bytes are needed.

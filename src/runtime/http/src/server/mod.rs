@@ -32,7 +32,7 @@ struct Pending {
 #[derive(Clone, Debug, Default)]
 struct Connection {
     pending: VecDeque<Pending>,
-    /// The flush that the last response waits for in the world. Later responses must not overtake it.
+    /// The flush that delays the last response passed to `send_after`. Later responses must not overtake it.
     flushing: Option<FlushId>,
     /// No more requests are read, and the connection is closed after the last response.
     is_closing: bool,

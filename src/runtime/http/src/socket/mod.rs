@@ -50,7 +50,7 @@ pub fn bind_loopback(port: Option<u16>, default_port: u16) -> io::Result<TcpList
 
 /// Fails with `AddrInUse` if a program answers at this port of `localhost`, over IPv4 or IPv6.
 ///
-/// Binding does not tell: macOS and Windows let a loopback address be bound while another program listens on all addresses.
+/// Binding is not a reliable check: macOS and Windows can bind a loopback address while another program listens on all addresses.
 pub fn check_unused(port: u16) -> io::Result<()> {
     let answers = |address: IpAddr| {
         let stream = TcpStream::connect_timeout(&(address, port).into(), SHORT_WAIT);

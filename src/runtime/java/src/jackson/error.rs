@@ -12,7 +12,7 @@ const MAX_QUOTED_SOURCE: usize = 500;
 pub struct Position {
     /// The line.
     pub line: usize,
-    /// The column, in UTF-16 code units.
+    /// The column, in UTF-16 code units, or in bytes for a document that is parsed as UTF-8.
     pub column: usize,
 }
 

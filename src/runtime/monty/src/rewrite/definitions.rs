@@ -86,7 +86,7 @@ impl Rewriter<'_> {
         }
     }
 
-    /// Prints the statement that gives the current line back to the caller.
+    /// Prints the statement that restores the caller's position in `_ot_state.at`.
     pub(super) fn leave_frame(&mut self) {
         if self.is_program() {
             self.emit("_ot_state.at=_ot_p[1]");

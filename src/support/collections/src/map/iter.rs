@@ -36,7 +36,7 @@ impl<K, V> Clone for Range<'_, K, V> {
     }
 }
 
-/// All entries, with their number.
+/// An iterator over all entries that tracks how many remain.
 struct Counted<'a, K, V> {
     range: Range<'a, K, V>,
     len: usize,
@@ -119,7 +119,7 @@ projection!("The mutable values.", ValuesMut<'a>, slice::IterMut<'a, (K, V)>, &'
 projection!("The owned keys.", IntoKeys, vec::IntoIter<(K, V)>, K, |(key, _)| key);
 projection!("The owned values.", IntoValues, vec::IntoIter<(K, V)>, V, |(_, value)| value);
 
-/// A derived `Clone` would need it of `K` and `V`.
+/// Implements `Clone` without the bounds on `K` and `V` that a derive would add.
 macro_rules! cloneable {
     ($($name:ident),+) => {$(
         impl<K, V> Clone for $name<'_, K, V> {

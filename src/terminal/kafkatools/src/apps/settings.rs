@@ -1,5 +1,5 @@
-//! Kafka client configuration for the sample applications. Unknown keys are rejected, and user settings override the
-//! application's defaults.
+//! Kafka client configuration for the sample applications. User settings override the application's defaults. Unknown keys
+//! are rejected, except by `sample-service`, which logs a warning.
 
 use super::app::{describe_error, text};
 use crate::messages::msg;
@@ -61,10 +61,10 @@ impl ClientSettings {
         config
     }
 
-    /// The settings with which an admin client connects and logs in. It has those of the producer.
+    /// The admin client's configuration: the producer's bootstrap and security settings.
     pub fn for_admin(&self) -> BTreeMap<String, String> {
         let mut config = self.for_client(ConfigKind::Producer, &[]);
-        config.retain(|name, _| ["bootstrap.", "security.", "sasl.", "ssl."].iter().any(|it| name.starts_with(it)));
+        config.retain(|name, _| ["bootstrap.", "security.", "sasl.", "ssl."].iter().any(|prefix| name.starts_with(prefix)));
         config
     }
 }

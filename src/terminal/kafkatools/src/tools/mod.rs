@@ -1,6 +1,6 @@
 //! Kafka's command-line tools, as simulated processes built on the client crate.
 //!
-//! They communicate with a cluster through Kafka's protocol, and their output matches the real tools.
+//! Most communicate with a cluster through Kafka's protocol. Their output follows that of the real tools.
 
 pub(crate) mod acls;
 mod admin;

@@ -52,8 +52,8 @@ pub struct ToolSpec {
     pub manual: Option<Text>,
 }
 
-/// The defaults for [`TOOLS`]: a Java tool that exists in every version. Each entry overrides at least `name`, `summary` and
-/// `process`.
+/// The defaults for [`TOOLS`]: a Java tool that exists in every version. Each entry overrides `name` and `summary`, and all
+/// but Connect's override `process`.
 pub(super) const DEFAULTS: ToolSpec = ToolSpec {
     name: "",
     summary: "",

@@ -87,7 +87,7 @@ impl Documents {
     /// All indices. The first call after a change copies every document.
     #[deprecated(note = "use `shared_indices`")]
     pub fn indices(&self) -> &BTreeMap<String, Index> {
-        let copy = |index: &SharedIndex| index.iter().map(|(id, it)| (id.clone(), Document::clone(it))).collect();
+        let copy = |index: &SharedIndex| index.iter().map(|(id, doc)| (id.clone(), Document::clone(doc))).collect();
         self.copy.get_or_init(|| self.indices.iter().map(|(name, index)| (name.clone(), copy(index))).collect())
     }
 
@@ -96,7 +96,7 @@ impl Documents {
         self.summaries.get(index).map_or(0, |summary| summary.ids.len() - summary.copies.len())
     }
 
-    /// The documents of an index, from the last one written. Each has its ID and the number of documents with its text.
+    /// The documents of an index, newest first. Each has its ID and the number of documents with its text.
     pub fn newest<'a>(&'a self, index: &'a str) -> impl Iterator<Item = (&'a str, &'a Document, u32)> {
         self.summaries.get(index).into_iter().flat_map(move |summary| {
             summary.ids.values().rev().filter_map(move |id| {

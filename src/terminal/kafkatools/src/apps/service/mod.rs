@@ -1,4 +1,4 @@
-//! `sample-service`: a long-running application that the incidents of challenges affect. `docs/reference/challenge-format.md`
+//! `sample-service`: a long-running application that a challenge's incidents affect. `docs/reference/challenge-format.md`
 //! describes its options and settings.
 //!
 //! Its command-line options model what an operator cannot change: the application's code and its traffic. The settings that an
@@ -78,7 +78,7 @@ impl App for Service {
         log.summarize_if_due(tool, options);
         if has_failed {
             self.shut_down(tool, 1);
-        } else if self.exit_code.is_none() && self.traffic.as_ref().is_some_and(|it| it.is_finished(&self.options)) {
+        } else if self.exit_code.is_none() && self.traffic.as_ref().is_some_and(|traffic| traffic.is_finished(&self.options)) {
             self.log.note(tool, ServiceEvent::Finished);
             self.shut_down(tool, 0);
         }
@@ -114,7 +114,7 @@ impl Service {
 
     /// The producer closes last, so that it sends the output of every processed record.
     fn exit_if_closed(&mut self, tool: &mut Tool<'_, '_>) {
-        let Some(code) = self.exit_code.filter(|_| self.workers.iter().all(|it| it.consumer.is_closed())) else {
+        let Some(code) = self.exit_code.filter(|_| self.workers.iter().all(|worker| worker.consumer.is_closed())) else {
             return;
         };
         if self.sender.as_mut().is_none_or(|sender| sender.close(tool, &self.options, &mut self.log)) {

@@ -78,12 +78,12 @@ impl Options {
         };
         let mut rest = properties.clone();
         let mut setting = |key: &str| rest.remove(key).map(|value| value.trim().to_owned());
-        let mut whole = |key: &str, default: u64, limit| match setting(key) {
+        let mut integer_setting = |key: &str, default: u64, limit| match setting(key) {
             Some(value) => at_most(key, value.parse().map_err(|_| msg!(service_invalid, key, value))?, limit),
             None => Ok(default),
         };
-        let concurrency = whole("app.concurrency", 1, MAX_CONCURRENCY)?.max(1);
-        let transaction_ms = whole("app.transaction.ms", 0, MAX_MS)?;
+        let concurrency = integer_setting("app.concurrency", 1, MAX_CONCURRENCY)?.max(1);
+        let transaction_ms = integer_setting("app.transaction.ms", 0, MAX_MS)?;
         let (key_field, timestamp_field) = (setting("app.key.field"), setting("app.timestamp.field"));
         let skips_malformed = match setting("app.on.malformed").as_deref() {
             None | Some("stop") => false,

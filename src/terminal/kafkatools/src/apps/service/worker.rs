@@ -1,4 +1,4 @@
-//! One consumer thread of a service. It commits automatically, or after each poll with `enable.auto.commit=false`.
+//! One consumer thread of a service. It commits automatically, or after each polled batch with `enable.auto.commit=false`.
 
 use super::{ServiceEvent, log::ServiceLog, options::Options};
 use crate::{

@@ -25,7 +25,7 @@ pub(crate) enum Next {
 
 #[derive(Clone, Debug)]
 enum Task {
-    /// Adds the ACLs with a pattern to [`Run::found`].
+    /// Looks up the ACLs that match a pattern and stores them in [`Run::found`].
     Find(ResourcePatternFilter),
     /// Adds the entries that were not found.
     Add(Target),

@@ -56,9 +56,9 @@ impl OffsetDeletion {
         }
         let top_level_error = match result {
             Ok(AdminResponse::GroupOffsetsDeleted(deleted)) => {
-                let first = deleted.values().find_map(|result| result.as_ref().err().cloned());
+                let first_error = deleted.values().find_map(|result| result.as_ref().err().cloned());
                 self.results.extend(deleted);
-                first
+                first_error
             }
             Ok(_) => return Err(unexpected()),
             Err(error) => {

@@ -54,12 +54,12 @@ pub fn check(parsed: &Parsed, notice: &mut Option<&'static str>) -> Result<(), S
     if !parsed.has("validate-regex") {
         required(parsed, &["bootstrap-server"])?;
     }
-    let one_group = |action: &str| match parsed.has("group") || parsed.has("all-groups") {
+    let require_group = |action: &str| match parsed.has("group") || parsed.has("all-groups") {
         true => Ok(()),
         false => Err(format!("Option [{action}] takes one of these options: [group], [all-groups]")),
     };
     if parsed.has("describe") {
-        one_group("describe")?;
+        require_group("describe")?;
         if ["members", "offsets", "state"].iter().filter(|view| parsed.has(view)).count() > 1 {
             let text = "Option [describe] takes at most one of these options: [members], [offsets], [state]";
             return Err(text.to_owned());
@@ -69,7 +69,7 @@ pub fn check(parsed: &Parsed, notice: &mut Option<&'static str>) -> Result<(), S
         }
     }
     if parsed.has("delete") {
-        one_group("delete")?;
+        require_group("delete")?;
         if parsed.has("topic") {
             let text = "The consumer does not support topic-specific offset deletion from a consumer group.";
             return Err(text.to_owned());
@@ -80,7 +80,7 @@ pub fn check(parsed: &Parsed, notice: &mut Option<&'static str>) -> Result<(), S
     }
     if parsed.has("reset-offsets") {
         check_reset(parsed, notice)?;
-        one_group("reset-offsets")?;
+        require_group("reset-offsets")?;
         for scenario in [
             "to-offset",
             "to-datetime",

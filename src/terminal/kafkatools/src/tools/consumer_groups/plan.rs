@@ -276,13 +276,13 @@ impl Reset<'_> {
         let Some(committed) = &inputs.committed else { return Ok(Err(Lookup::Committed)) };
         let mut requested = OffsetsByPartition::new();
         for partition in partitions {
-            let by = self.parsed.long("shift-by")?.unwrap_or(0);
+            let shift = self.parsed.long("shift-by")?.unwrap_or(0);
             let offset = committed.get(partition).ok_or_else(|| {
                 Failure::Usage(format!(
                     "Cannot shift offset for partition {partition} since there is no current committed offset"
                 ))
             })?;
-            requested.insert(partition.clone(), offset.offset.saturating_add(by));
+            requested.insert(partition.clone(), offset.offset.saturating_add(shift));
         }
         Ok(clamp_to_log(inputs, requested))
     }

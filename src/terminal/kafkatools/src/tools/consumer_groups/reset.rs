@@ -36,12 +36,12 @@ pub struct OffsetReset {
     completed: BTreeMap<String, OffsetsByPartition>,
 }
 
-/// A reset's next action.
+/// The next action of an offset reset or deletion.
 #[derive(Clone, Debug)]
 pub enum Next {
     /// Send this request.
     Send(AdminRequest),
-    /// The reset is complete.
+    /// The operation is complete.
     Done,
 }
 

@@ -142,8 +142,8 @@ impl Dump {
         self.time_errors.report(tool);
         for (file, pairs) in &self.gaps {
             tool.eprintln(format!("Non-consecutive offsets in {file}"));
-            for (first, second) in pairs.iter().rev() {
-                tool.eprintln(format!("  {first} is followed by {second}"));
+            for (previous, next) in pairs.iter().rev() {
+                tool.eprintln(format!("  {previous} is followed by {next}"));
             }
         }
     }

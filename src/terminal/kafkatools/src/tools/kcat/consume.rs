@@ -359,7 +359,7 @@ impl KcatConsumer {
         }
     }
 
-    /// Removes and returns the latest connections that failed.
+    /// Drains the recent connection failures.
     pub fn take_connection_failures(&mut self) -> Vec<ConnectionFailure> {
         self.consumer.take_connection_failures()
     }

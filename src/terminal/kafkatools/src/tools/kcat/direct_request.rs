@@ -1,4 +1,4 @@
-//! One request on a connection of its own, for the lookups of clients that are not Java's.
+//! A single request on a dedicated connection, for the lookups of non-Java clients.
 
 use bytes::Bytes;
 use ottla_client::DisconnectCause;

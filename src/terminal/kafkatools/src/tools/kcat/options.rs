@@ -34,7 +34,7 @@ pub enum StartOffset {
     Beginning,
     /// At the end.
     End,
-    /// `-o stored`. With `-G`, the consumer resumes from the committed offset. With `-C`, it starts at the end.
+    /// At the group's committed offset (`-o stored`). With `-C`, `group.id` must be set.
     Stored,
     /// At this offset.
     At(i64),

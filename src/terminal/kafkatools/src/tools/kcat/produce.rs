@@ -22,15 +22,16 @@ pub struct KcatProducer {
     /// Pairs of partition and leader ID.
     leaders: Vec<(i32, i32)>,
     partitions: u32,
-    /// The name of the broker that sent the metadata, and that of its thread.
+    /// The name of the broker that sent the metadata.
     broker: String,
+    /// librdkafka's thread name for that broker, for log lines.
     thread: String,
     /// The sticky partition and its expiry time.
     sticky: Option<(u32, Time)>,
     sent: u64,
     failed: bool,
     transactional: bool,
-    /// Whether `init_transactions()` is in progress. kcat blocks in it, so the notice for the end of the input waits.
+    /// Whether `init_transactions()` is in progress. kcat blocks in it, so `end_notice` is printed only afterwards.
     is_initializing: bool,
     end_notice: Option<&'static str>,
     /// Whether the broker has refused a record for lack of an ACL.
@@ -290,7 +291,7 @@ impl KcatProducer {
         self.producer.is_closed().then_some(self.code())
     }
 
-    /// Removes and returns the latest connections that failed.
+    /// Drains the recent connection failures.
     pub fn take_connection_failures(&mut self) -> Vec<ConnectionFailure> {
         self.producer.take_connection_failures()
     }

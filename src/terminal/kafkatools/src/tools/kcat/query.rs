@@ -100,7 +100,7 @@ impl Query {
         }
     }
 
-    /// Removes and returns the latest connections that failed.
+    /// Drains the recent connection failures.
     pub fn take_connection_failures(&mut self) -> Vec<ConnectionFailure> {
         self.admin.take_connection_failures()
     }

@@ -95,8 +95,8 @@ impl Settings {
             let invalid = || format!("% ERROR: Invalid value for configuration property \"partitioner\": {shown}");
             self.partitioner = Partitioner::named(value).ok_or_else(invalid)?;
         }
-        if let Some((_, first)) = SYNONYMS.iter().find(|(word, _)| *word == canonical) {
-            canonical = (*first).to_owned();
+        if let Some((_, replacement)) = SYNONYMS.iter().find(|(word, _)| *word == canonical) {
+            canonical = (*replacement).to_owned();
         }
         self.topic.insert(property.name, canonical);
         Ok(())

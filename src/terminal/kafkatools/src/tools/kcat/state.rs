@@ -44,7 +44,7 @@ enum Phase {
     #[default]
     Starting,
     FetchingMetadata(MetadataLookup),
-    /// Asking why this topic of `-G` is not in the list of all topics.
+    /// Looking up a `-G` topic by name to get its error, because the list of all topics omits it.
     ExplainingTopic(MetadataLookup, String),
     /// Waiting for topic auto-creation. Metadata is requested again at this time.
     AwaitingTopic(Time),

@@ -92,9 +92,10 @@ impl LeaderElection {
         };
         let (topic, partition) = (parsed.value("topic")?, parsed.integer("partition")?);
         let single = topic.zip(partition).map(|(topic, partition)| vec![TopicPartition::new(topic, partition)]);
-        let old = "Option --admin.config has been deprecated and will be removed in a future version. Use --command-config instead.";
+        let deprecation =
+            "Option --admin.config has been deprecated and will be removed in a future version. Use --command-config instead.";
         if parsed.has("admin.config") {
-            io.tool.println(old);
+            io.tool.println(deprecation);
         }
         let file = parsed.value("command-config")?.or(parsed.value("admin.config")?);
         let mut config = match file {

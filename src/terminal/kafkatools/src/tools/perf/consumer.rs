@@ -61,7 +61,9 @@ struct Running {
     start_ms: i64,
     records: u64,
     bytes: u64,
+    /// The time of the last poll that returned records.
     last: Time,
+    /// The time, byte count and record count at the last interval report.
     reported: (Time, u64, u64),
     date_format: String,
     /// The metrics report, if `--print-metrics` is given.

@@ -59,6 +59,7 @@ pub enum Action {
     List,
 }
 
+/// Each action with its option name, required options and permitted options.
 const ACTIONS: [(&str, Action, &[&str], &[&str]); 5] = [
     ("generate", Action::Generate, &["broker-list", "topics-to-move-json-file"], &["disable-rack-aware"]),
     (

@@ -89,8 +89,8 @@ impl GroupDeletion {
                 errors
                     .iter()
                     .for_each(|(topic, _)| io.tool.println(format!("Failed to delete internal topic: {topic}")));
-                let first = errors.into_iter().next();
-                self.topic_results.insert(self.group.clone(), first.map_or(Ok(()), |(_, error)| Err(error)));
+                let first_error = errors.into_iter().next();
+                self.topic_results.insert(self.group.clone(), first_error.map_or(Ok(()), |(_, error)| Err(error)));
             }
             _ => return Err(unexpected()),
         }

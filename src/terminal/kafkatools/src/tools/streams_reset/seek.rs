@@ -106,10 +106,10 @@ impl Seek {
                 ));
                 end
             }),
-            Target::Shift(by) => {
+            Target::Shift(shift) => {
                 let committed = self.found.committed.as_ref()?.get(partition).map(|committed| committed.offset);
                 let position = committed.unwrap_or(if resets_to_earliest { start } else { end });
-                clamp(tool, position.saturating_add(*by), start, end)
+                clamp(tool, position.saturating_add(*shift), start, end)
             }
             Target::Offsets(offsets) => clamp(tool, *offsets.get(partition)?, start, end),
         })
@@ -133,8 +133,8 @@ fn clamp(tool: &mut Tool<'_, '_>, offset: i64, start: i64, end: i64) -> i64 {
 fn read_target(tool: &mut Tool<'_, '_>, parsed: &Parsed, inputs: &[TopicPartition]) -> Result<Target, JavaError> {
     Ok(if let Some(offset) = parsed.long("to-offset")? {
         Target::Offsets(inputs.iter().map(|partition| (partition.clone(), offset)).collect())
-    } else if let Some(by) = parsed.long("shift-by")? {
-        Target::Shift(by)
+    } else if let Some(shift) = parsed.long("shift-by")? {
+        Target::Shift(shift)
     } else if let Some(text) = parsed.value("to-datetime")? {
         Target::Timestamp(parse_datetime(text)?.max(0))
     } else if let Some(text) = parsed.value("by-duration")? {

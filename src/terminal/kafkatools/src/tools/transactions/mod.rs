@@ -53,8 +53,8 @@ impl AdminCommand for Transactions {
             io.tool.uncaught(&error);
             return Step::Exit(1);
         }
-        let first = self.first_request();
-        self.exit_on_error(io, first)
+        let first_step = self.first_request();
+        self.exit_on_error(io, first_step)
     }
 
     fn handle_response(&mut self, io: &mut AdminTool<'_, '_, '_>, response: AdminResult) -> Step {
