@@ -10,7 +10,8 @@ pub struct ControllerConfig {
     pub node_id: i32,
     /// The 22-character cluster ID.
     pub cluster_id: String,
-    /// The node ID and port of each voter, including this node (`controller.quorum.voters`). Voters listen on `localhost`.
+    /// The node ID and port of each voter, including this node (`controller.quorum.voters`). For hosts, see
+    /// [`crate::voter_host`].
     pub voters: Vec<(i32, u16)>,
     /// The metadata log directory (`metadata.log.dir`), such as `node-11`, without a trailing slash.
     pub log_dir: String,
@@ -62,7 +63,7 @@ pub struct ObserverConfig {
     pub cluster_id: String,
     /// The ID of the broker's log directory, from its `meta.properties`.
     pub directory_id: uuid::Uuid,
-    /// The node ID and port of each voter (`controller.quorum.voters`). Voters listen on `localhost`.
+    /// The node ID and port of each voter (`controller.quorum.voters`). For hosts, see [`crate::voter_host`].
     pub voters: Vec<(i32, u16)>,
     /// The metadata log directory (`metadata.log.dir`), such as `node-1`, without a trailing slash.
     pub log_dir: String,

@@ -14,7 +14,7 @@ pub fn listener_protocol(settings: &Settings, listener: &str) -> SecurityProtoco
     let mut entries = map.split(',').filter_map(|entry| entry.rsplit_once(':'));
     let entry = entries.find(|(name, _)| name.trim().eq_ignore_ascii_case(listener));
     let protocol = entry.map_or(listener, |(_, protocol)| protocol.trim());
-    // The security code is loaded lazily, so the usual names must not reach it.
+    // The security code is loaded lazily, so handle the default listener names without calling it.
     if [PLAINTEXT, "CONTROLLER"].iter().any(|usual| protocol.eq_ignore_ascii_case(usual)) {
         return SecurityProtocol::Plaintext;
     }

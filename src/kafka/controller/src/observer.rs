@@ -15,7 +15,7 @@ use ottla_world::{Context, Input, Time};
 pub struct ControllerAddress {
     /// The controller's node ID.
     pub node_id: i32,
-    /// The controller's port on `localhost`.
+    /// The controller's port. For its host, see [`crate::voter_host`].
     pub port: u16,
     /// The quorum's epoch.
     pub epoch: i32,

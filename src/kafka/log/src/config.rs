@@ -222,7 +222,7 @@ fn parse_bool(value: &str) -> Option<bool> {
 /// Parses a ratio from 0 to 1 in Java's notation, rounded to millionths.
 fn parse_millionths(value: &str) -> Option<u32> {
     let ratio: f64 = value.strip_suffix(['f', 'F', 'd', 'D']).unwrap_or(value).parse().ok()?;
-    // Kafka accepts NaN, and no log is ever dirtier than that.
+    // Kafka accepts NaN. No dirty ratio exceeds NaN, so it behaves like 1.
     let ratio = if ratio.is_nan() { 1.0 } else { ratio };
     (0.0..=1.0).contains(&ratio).then_some((ratio * 1e6 + 0.5) as u32)
 }

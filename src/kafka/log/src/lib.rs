@@ -1,6 +1,7 @@
 //! A partition's log on a simulated disk: segments with their indexes, leader epochs, producer state and checkpoints.
 //!
-//! Brokers use it for partitions, and controllers for `__cluster_metadata`. It knows nothing about requests.
+//! Brokers use it for partitions; the Raft metadata log has its own implementation in the controller crate. This crate knows
+//! nothing about requests.
 //!
 //! The files are the source of truth and have Kafka's names and formats. A log holds no reference to the disk, which
 //! each call receives, and is cheap to clone. Malformed files or batches never cause a panic. Flushed data survives a

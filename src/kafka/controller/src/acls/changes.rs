@@ -1,4 +1,4 @@
-//! The active controller's decisions on CreateAcls and DeleteAcls (`AclControlManager`).
+//! Handles CreateAcls and DeleteAcls on the active controller (`AclControlManager`).
 
 use super::validation::{creation_result, deletion_result, invalid, validate_creations};
 use crate::{

@@ -6,7 +6,7 @@ use ottla_security::acl::{AclBinding, Acls};
 use std::sync::Arc;
 use uuid::Uuid;
 
-/// The ACLs by the IDs that records refer to, and indexed for the authorizer.
+/// The ACLs, keyed by record ID, with an index for the authorizer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct AclsImage {
     pub(crate) by_id: OrderedMap<Uuid, Arc<AclBinding>>,

@@ -14,7 +14,8 @@ use ottla_wire::{
 /// Each ACL of a request, or the reason why it is invalid (`AclApis.handleCreateAcls`).
 pub fn validate_creations(request: &CreateAclsRequest) -> Vec<Result<AclBinding, ApiError>> {
     let acls: Vec<_> = request.creations.iter().map(wire::from_creation).collect();
-    // Kafka cannot construct a binding from a filter's value, and the exception fails the whole request.
+    // Kafka cannot construct a binding with the filter-only values `ANY` and `MATCH`, and the exception fails the whole
+    // request.
     let has_filter_value = acls.iter().any(|AclBinding { pattern, entry }| {
         pattern.resource_type == ResourceType::Any
             || matches!(pattern.pattern_type, PatternType::Any | PatternType::Match)

@@ -14,7 +14,7 @@ use ottla_wire::{
 const USER_TYPE: &str = "User";
 pub(crate) const NO_TIMESTAMP: i64 = -1;
 
-/// Whether a client on a secured listener has authenticated, which TLS without a client certificate does not do.
+/// Whether a client on a secured listener has authenticated. A TLS client without a certificate is anonymous.
 pub(crate) fn can_request_tokens(principal: &KafkaPrincipal) -> bool {
     principal.name() != ANONYMOUS_USER
 }

@@ -1,4 +1,4 @@
-//! Screens the requests that change topics, or read or change configurations. Both controllers and brokers serve them.
+//! Authorizes the requests that change topics, or read or change configurations. Both controllers and brokers serve them.
 
 use super::{Check, Screening, authorization_error, refuse_items};
 use crate::answers::{NO_TIMESTAMP, can_request_tokens, token_error};
@@ -17,7 +17,7 @@ use ottla_wire::{
     str_bytes, topic_name,
 };
 
-const TOPIC_REFUSED: ErrorCode = ErrorCode::TopicAuthorizationFailed;
+const TOPIC_DENIED: ErrorCode = ErrorCode::TopicAuthorizationFailed;
 
 /// The codes of `ConfigResource.Type`.
 const TOPIC: i8 = 2;
@@ -26,7 +26,8 @@ const BROKER_LOGGER: i8 = 8;
 const CLIENT_METRICS: i8 = 16;
 const GROUP: i8 = 32;
 
-/// Removes the topics and resources that the client may not use. Allows the requests of other APIs.
+/// Removes unauthorized topics and config resources from a request, and authorizes CreateDelegationToken. Allows all other
+/// APIs.
 pub fn screen(check: &mut Check<'_>, version: i16, body: &mut RequestKind) -> Screening {
     match body {
         RequestKind::CreateTopics(request) => {
@@ -34,9 +35,9 @@ pub fn screen(check: &mut Check<'_>, version: i16, body: &mut RequestKind) -> Sc
                 (!check.allows(ResourceType::Topic, &topic.name)).then(|| {
                     let mut row = CreatableTopicResult::default().with_name(topic.name.clone());
                     if check.server.has_zookeeper() && !may_describe_configs(check, &topic.name) {
-                        row.topic_config_error_code = TOPIC_REFUSED.code();
+                        row.topic_config_error_code = TOPIC_DENIED.code();
                     }
-                    row.with_error_code(TOPIC_REFUSED.code())
+                    row.with_error_code(TOPIC_DENIED.code())
                         .with_error_message(Some(str_bytes("Authorization failed.")))
                 })
             });
@@ -47,7 +48,7 @@ pub fn screen(check: &mut Check<'_>, version: i16, body: &mut RequestKind) -> Sc
             let errors = refuse_items(&mut request.topics, |topic| {
                 (!check.allows(ResourceType::Topic, &topic.name)).then(|| {
                     let row = CreatePartitionsTopicResult::default().with_name(topic.name.clone());
-                    row.with_error_code(TOPIC_REFUSED.code()).with_error_message(text.clone())
+                    row.with_error_code(TOPIC_DENIED.code()).with_error_message(text.clone())
                 })
             });
             Screening::except(errors, |rows| m::CreatePartitionsResponse::default().with_results(rows))
@@ -89,17 +90,17 @@ fn deletion_error(check: &mut Check<'_>, name: Option<&TopicName>, id: Uuid) -> 
     let topic = name.map(|name| name.as_str()).or_else(|| Some(image.topic_by_id(id)?.name.as_str()))?;
     let is_visible = check.reveals(topic);
     let has_zookeeper = check.server.has_zookeeper();
-    // A KRaft controller says that a topic is missing to anyone who may describe it.
+    // A KRaft controller reports an unknown topic to any client with Describe permission, even without Delete permission.
     let is_missing = is_visible && !has_zookeeper && image.topic(topic).is_none();
     if is_missing || (check.allows(ResourceType::Topic, topic) && (is_visible || has_zookeeper || name.is_none())) {
         return None;
     }
     let name = (is_visible || name.is_some()).then(|| topic_name(topic));
-    let row = DeletableTopicResult::default().with_name(name).with_topic_id(id).with_error_code(TOPIC_REFUSED.code());
-    Some(row.with_error_message(message(check, TOPIC_REFUSED)))
+    let row = DeletableTopicResult::default().with_name(name).with_topic_id(id).with_error_code(TOPIC_DENIED.code());
+    Some(row.with_error_message(message(check, TOPIC_DENIED)))
 }
 
-/// The message for a refused change. Only controllers send one.
+/// The error message for an unauthorized change. Only controllers send one.
 fn message(check: &Check<'_>, error: ErrorCode) -> Option<StrBytes> {
     (check.server == Server::Controller).then(|| str_bytes(error.message()))
 }
@@ -129,7 +130,7 @@ fn change_error(check: &mut Check<'_>, config_type: i8, name: &str) -> Option<Er
 }
 
 fn screen_configs(check: &mut Check<'_>, body: &mut RequestKind) -> Screening {
-    /// Screens either API that changes configurations. Their types differ only in name.
+    /// Authorizes AlterConfigs or IncrementalAlterConfigs. Their types differ only in name.
     macro_rules! changes {
         ($request:ident, $module:ident, $response:ident) => {{
             let errors = refuse_items(&mut $request.resources, |resource| {
@@ -159,14 +160,14 @@ fn screen_configs(check: &mut Check<'_>, body: &mut RequestKind) -> Screening {
     }
 }
 
-/// Removes from a handler's response what the client may not see.
+/// Clears the response fields that the client is not authorized to see, and sets the cluster's authorized operations.
 pub fn filter(check: &mut Check<'_>, response: &mut ResponseKind) {
     match response {
         ResponseKind::CreateTopics(response) => {
             for topic in response.topics.iter_mut().filter(|topic| topic.error_code == 0) {
                 if !may_describe_configs(check, &topic.name) {
                     (topic.num_partitions, topic.replication_factor, topic.configs) = (-1, -1, Some(Vec::new()));
-                    topic.topic_config_error_code = TOPIC_REFUSED.code();
+                    topic.topic_config_error_code = TOPIC_DENIED.code();
                     if check.server.has_zookeeper() {
                         topic.topic_id = Uuid::nil();
                     }

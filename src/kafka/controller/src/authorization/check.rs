@@ -1,4 +1,5 @@
-//! The decisions about one request (`AuthHelper`). Callers name resources, and the table gives the operations.
+//! Authorization checks for one request (`AuthHelper`). Callers name the resources, and the API's [`Requirement`] gives the ACL
+//! operations.
 
 use super::Caller;
 use crate::{CLIENT_ADDRESS, MetadataImage};
@@ -9,7 +10,7 @@ use ottla_security::{
 };
 use ottla_wire::ApiKey;
 
-/// What a denial does to a request, which decides where it is reported.
+/// The effect of a denial on the request, which determines how the denial is reported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Outcome {
     /// The client gets an error.
@@ -20,14 +21,14 @@ pub(super) enum Outcome {
     Hidden,
 }
 
-/// Decides what the client of one request may do. It allocates only when it denies something.
+/// Authorizes one request's access to resources, and collects the denials.
 #[derive(Debug)]
 pub struct Check<'a> {
     /// The server that received the request.
     pub server: Server,
     /// The metadata, with the ACLs.
     pub image: &'a MetadataImage,
-    /// The table's row for the request.
+    /// The ACL operations that the request's API requires.
     pub requirement: &'static Requirement,
     pub(super) authorizer: &'a Authorizer,
     pub(super) caller: &'a Caller,
@@ -41,22 +42,22 @@ impl Check<'_> {
         self.authorizer.is_super_user(self.principal)
     }
 
-    /// Whether the request may use a resource.
+    /// Whether the request is authorized for a resource. Records a denial if it is not.
     pub fn allows(&mut self, resource_type: ResourceType, name: &str) -> bool {
         self.decide(self.requirement, (resource_type, name), 1, Outcome::Refused)
     }
 
-    /// Whether the request may use the cluster.
+    /// Whether the request is authorized for the cluster resource.
     pub fn allows_cluster(&mut self) -> bool {
         self.allows(ResourceType::Cluster, CLUSTER_NAME)
     }
 
-    /// Whether the request may use a topic, which it names for this many partitions.
+    /// Whether the request is authorized for a topic. `partitions` is the reference count that a denial reports.
     pub fn allows_partitions(&mut self, topic: &str, partitions: usize) -> bool {
         self.decide(self.requirement, (ResourceType::Topic, topic), partitions, Outcome::Refused)
     }
 
-    /// Whether the request may do with a resource what another API does.
+    /// Like [`Check::allows`], but checks the operation that `api` requires.
     pub fn allows_as(&mut self, api: ApiKey, resource_type: ResourceType, name: &str) -> bool {
         let requirement = Requirement::of(self.server, api as i16);
         requirement.is_some_and(|requirement| self.decide(requirement, (resource_type, name), 1, Outcome::Refused))
@@ -71,7 +72,7 @@ impl Check<'_> {
     pub(super) fn reveals(&mut self, topic: &str) -> bool {
         let requirement = Requirement::of(self.server, ApiKey::Metadata as i16);
         let resource = (ResourceType::Topic, topic);
-        self.has_alternative(self.requirement)
+        self.has_cluster_alternative(self.requirement)
             || requirement.is_some_and(|requirement| self.decide(requirement, resource, 1, Outcome::Hidden))
     }
 
@@ -79,8 +80,8 @@ impl Check<'_> {
     pub fn would_allow(&self, api: ApiKey, resource_type: ResourceType, name: &str) -> bool {
         Requirement::of(self.server, api as i16).is_some_and(|requirement| {
             let operation = requirement.operation_on(resource_type);
-            self.has_alternative(requirement)
-                || operation.is_some_and(|operation| self.has(operation, resource_type, name))
+            self.has_cluster_alternative(requirement)
+                || operation.is_some_and(|operation| self.is_authorized(operation, resource_type, name))
         })
     }
 
@@ -107,11 +108,11 @@ impl Check<'_> {
             !(is_configs && resource_type == ResourceType::Group && self.server.has_zookeeper())
         };
         let supported = resource_type.operations().iter().filter(is_supported);
-        let allowed = supported.filter(|operation| self.has(**operation, resource_type, name));
+        let allowed = supported.filter(|operation| self.is_authorized(**operation, resource_type, name));
         allowed.fold(0, |bits, operation| bits | (1 << operation.code()))
     }
 
-    /// The bit field for the cluster. It is 0 for a client that may not describe the cluster.
+    /// The bit field of authorized operations on the cluster. It is 0 for a client that may not describe the cluster.
     pub fn cluster_operations(&mut self) -> i32 {
         let requirement = Requirement::of(self.server, ApiKey::Metadata as i16);
         let cluster = (ResourceType::Cluster, CLUSTER_NAME);
@@ -126,14 +127,14 @@ impl Check<'_> {
         self.authorizer.authorize(self.image.acls(), &access)
     }
 
-    fn has(&self, operation: AclOperation, resource_type: ResourceType, name: &str) -> bool {
+    fn is_authorized(&self, operation: AclOperation, resource_type: ResourceType, name: &str) -> bool {
         self.rule(operation, resource_type, name).is_allowed()
     }
 
-    fn has_alternative(&self, requirement: &Requirement) -> bool {
+    fn has_cluster_alternative(&self, requirement: &Requirement) -> bool {
         requirement
             .cluster_alternative
-            .is_some_and(|operation| self.has(operation, ResourceType::Cluster, CLUSTER_NAME))
+            .is_some_and(|operation| self.is_authorized(operation, ResourceType::Cluster, CLUSTER_NAME))
     }
 
     fn decide(
@@ -145,7 +146,7 @@ impl Check<'_> {
     ) -> bool {
         let Some(operation) = requirement.operation_on(resource_type) else { return false };
         let rule = self.rule(operation, resource_type, name);
-        if rule.is_allowed() || self.has_alternative(requirement) {
+        if rule.is_allowed() || self.has_cluster_alternative(requirement) {
             return true;
         }
         let denial = Denial {

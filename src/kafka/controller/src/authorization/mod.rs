@@ -1,6 +1,6 @@
 //! Enforces [`Requirement`]s, for both brokers and controllers. A server without an authorizer does not use this module.
 //!
-//! A request is screened before its handler runs: it is refused, or it loses the items that its client may not use. The errors
+//! Authorization runs before the handler. It can reject the whole request, or remove the unauthorized items from it. The errors
 //! for those items are added to the handler's response.
 
 pub mod admin;
@@ -26,9 +26,9 @@ use std::collections::{BTreeMap, VecDeque};
 
 /// How long a reported denial suppresses its repeats.
 const REPEAT_MS: u64 = 10_000;
-/// For how many connections or forwarded requests the same denial is reported in that time. A client may reconnect to retry.
+/// The maximum number of reports of the same denial within [`REPEAT_MS`], across connections and forwarded requests.
 const MAX_REPEATS: usize = 8;
-/// How many denials are reported in that time.
+/// The maximum number of denials reported within [`REPEAT_MS`].
 const MAX_RECENT: usize = 256;
 
 /// The sender and the API of a request (`AuthorizableRequestContext`).
@@ -78,7 +78,7 @@ impl Authorization {
         &self.authorizer
     }
 
-    /// Prepares decisions about a request, which nothing will report. Returns `None` if the table lacks the API.
+    /// Creates a [`Check`] whose denials are not logged or reported. Returns `None` if the API has no [`Requirement`].
     pub fn unreported_check<'a>(&'a self, image: &'a MetadataImage, caller: &'a Caller) -> Option<Check<'a>> {
         Some(Check {
             authorizer: &self.authorizer,
@@ -91,7 +91,7 @@ impl Authorization {
         })
     }
 
-    /// Makes decisions about a request, then logs and reports the denials. Returns `None` if the table lacks the API.
+    /// Runs `decide` with a [`Check`], then logs and reports the denials. Returns `None` if the API has no [`Requirement`].
     pub fn check<T>(
         &mut self,
         cx: &mut Context<'_>,

@@ -1,11 +1,11 @@
-//! The result of screening a request, and the steps that all APIs share.
+//! The result of authorizing a request, and the checks that all APIs share.
 
 use super::{Check, authorization_error};
 use crate::controller::ApiError;
 use ottla_security::acl::ResourceType;
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind};
 
-/// What a server does with a request after the authorizer has seen it.
+/// The action that a server takes after authorizing a request.
 #[derive(Clone, Debug)]
 pub enum Screening {
     /// Handle the request.
@@ -19,17 +19,17 @@ pub enum Screening {
 }
 
 impl Screening {
-    /// Refuses a request with a response. Without one, only closing the connection can refuse it.
+    /// Rejects a request with `response`, or closes the connection if it is `None`.
     pub fn refused(response: Option<ResponseKind>) -> Screening {
         response.map_or(Screening::Closed, |response| Screening::Refused(Box::new(response)))
     }
 
-    /// Allows a request except for the items in `errors`, of which `respond` builds a response.
+    /// Allows a request except for the items in `errors`. `respond` builds the response for those items.
     pub fn except<E, R: Into<ResponseKind>>(errors: Vec<E>, respond: impl FnOnce(Vec<E>) -> R) -> Screening {
         if errors.is_empty() { Screening::Allowed } else { Screening::Partial(Box::new(respond(errors).into())) }
     }
 
-    /// Refuses a partly allowed request if `is_empty` says that nothing remains of it.
+    /// Converts `Partial` to `Refused` if the request has no items left (`is_empty`).
     #[must_use]
     pub fn refuse_if(self, is_empty: bool) -> Screening {
         match self {
@@ -46,7 +46,7 @@ pub fn refuse_items<T, E>(items: &mut Vec<T>, mut refuse: impl FnMut(&T) -> Opti
     errors
 }
 
-/// The transactional ID and the group that a request is about as a whole.
+/// The request's top-level transactional ID and group ID, which are authorized for the request as a whole.
 pub fn request_resources(body: &RequestKind) -> (Option<&str>, Option<&str>) {
     let group: &str = match body {
         RequestKind::InitProducerId(r) => return (r.transactional_id.as_ref().map(|id| id.as_str()), None),
@@ -70,7 +70,7 @@ pub fn request_resources(body: &RequestKind) -> (Option<&str>, Option<&str>) {
     (None, Some(group))
 }
 
-/// The error of a request whose client may not use the cluster, the transactional ID or the group.
+/// The error for a request that is not authorized for the cluster, the transactional ID or the group.
 pub fn whole_request_error(check: &mut Check<'_>, body: &RequestKind) -> Option<ApiError> {
     if let Some(operation) = check.requirement.cluster_operation() {
         let code = ErrorCode::ClusterAuthorizationFailed;

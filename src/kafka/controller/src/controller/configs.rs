@@ -332,7 +332,7 @@ fn clear_elr(resource: &ConfigResource) -> Option<MetadataRecord> {
     }
 }
 
-/// Whether a broker setting configures TLS or SASL, or describes a listener that has them.
+/// Whether a broker setting configures TLS or SASL, or defines a listener that uses them.
 fn changes_security(name: &str, value: &str) -> bool {
     let describes_listeners = ["listeners", "advertised.listeners", "listener.security.protocol.map"].contains(&name);
     ["ssl.", "sasl."].iter().any(|prefix| without_listener_prefix(name).starts_with(prefix))

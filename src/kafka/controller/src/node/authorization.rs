@@ -24,23 +24,23 @@ pub(super) fn allows_fetch(running: &Running, caller: &Caller) -> bool {
     check.is_some_and(|mut check| check.is_super_user() || (running.has_caught_up() && check.allows_cluster()))
 }
 
-/// Screens a request, or the request inside an Envelope.
+/// Authorizes a request, or the request inside an Envelope.
 pub(super) fn screen(running: &mut Running, cx: &mut Context<'_>, caller: &Caller, request: &mut Request) -> Screening {
-    let (has_acls, node_id) = (running.has_caught_up(), running.config.node_id);
+    let (acls_loaded, node_id) = (running.has_caught_up(), running.config.node_id);
     let Some(authorization) = &mut running.authorization else { return Screening::Allowed };
-    // The handler must not know a topic ID that the check did not, so both use the active controller's newer metadata.
+    // Use the same image as the handler. With an older one, a new topic's ID would not resolve and would escape the check.
     let image = running.active.as_ref().map_or(&running.committed, |active| active.controller.image());
-    let (mut is_early, mut refusal) = (false, None);
+    let (mut is_loading, mut denied_operation) = (false, None);
     let screening = authorization.check(cx, image, caller, |check: &mut Check<'_>| {
         if check.is_super_user() || check.requirement.operations.is_empty() {
             return Screening::Allowed;
         }
         // The quorum must work before the ACLs can be read from its log. Until then, only super users are served.
-        is_early = !has_acls;
-        let not_ready = is_early.then(|| ApiError::silent(ErrorCode::UnknownServerError));
+        is_loading = !acls_loaded;
+        let not_ready = is_loading.then(|| ApiError::silent(ErrorCode::UnknownServerError));
         match not_ready.or_else(|| whole_request_error(check, &request.body)) {
             Some(error) => {
-                refusal = check.requirement.cluster_operation().map(|operation| operation.to_string());
+                denied_operation = check.requirement.cluster_operation().map(|operation| operation.to_string());
                 Screening::refused(error_response(request.version, &request.body, &error))
             }
             // A standby controller rejects every item with `NOT_CONTROLLER`.
@@ -48,11 +48,11 @@ pub(super) fn screen(running: &mut Running, cx: &mut Context<'_>, caller: &Calle
             None => admin::screen(check, request.version, &mut request.body),
         }
     });
-    if is_early {
+    if is_loading {
         let api = api_name(caller.api_key);
         let text = format!("[ControllerApis nodeId={node_id}] Unexpected error handling request {api} ...");
         cx.log(LogLine::error("kafka.server.ControllerApis", text).with_exception(NOT_READY.to_owned()));
-    } else if let (Some(operation), Some(api)) = (refusal, registration_api(&request.body)) {
+    } else if let (Some(operation), Some(api)) = (denied_operation, registration_api(&request.body)) {
         let principal = caller.principal.as_ref().map_or_else(|| "User:ANONYMOUS".to_owned(), ToString::to_string);
         let text = format!(
             "[ControllerApis nodeId={node_id}] Unexpected error handling request RequestHeader(apiKey={api}, ...) with \
@@ -64,7 +64,7 @@ pub(super) fn screen(running: &mut Running, cx: &mut Context<'_>, caller: &Calle
     screening.unwrap_or(Screening::Closed)
 }
 
-/// The API of a request whose refusal keeps a server from starting.
+/// The API name of a broker or controller registration, or `None` for other requests.
 fn registration_api(body: &RequestKind) -> Option<&'static str> {
     match body {
         RequestKind::BrokerRegistration(_) => Some("BROKER_REGISTRATION"),

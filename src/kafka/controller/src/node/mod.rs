@@ -45,7 +45,8 @@ impl ControllerNode {
         ControllerNode { config, security: None, secure_connections: None, running: None }
     }
 
-    /// Sets the security that was loaded with the server's files. Without it, the settings must contain all keys.
+    /// Sets the security configuration that was loaded from the server's files. With `None`, any keys and certificates must be
+    /// inline in the settings.
     #[must_use]
     pub fn with_security(self, security: Option<Arc<ServerSecurity>>) -> ControllerNode {
         ControllerNode { security, ..self }

@@ -1,4 +1,4 @@
-//! Puts a controller behind the TLS and SASL of its listener.
+//! Runs the TLS and SASL handshakes on a controller's connections.
 
 use super::{ControllerNode, api_versions};
 use crate::{
@@ -13,7 +13,7 @@ use ottla_wire::{
 };
 use ottla_world::{ConnectionId, Context, Input};
 
-/// Handles an input of a controller that has security.
+/// Handles an input for a controller that uses TLS or SASL.
 pub(super) fn handle(node: &mut ControllerNode, cx: &mut Context<'_>, input: Input) {
     if input == Input::Start {
         let load = || ServerSecurity::load_or_exit(cx, KafkaVersion::V4_3, &node.config.given());

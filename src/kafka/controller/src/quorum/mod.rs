@@ -32,7 +32,7 @@ pub struct QuorumConfig {
     pub raft: RaftConfig,
     /// The cluster ID.
     pub cluster_id: String,
-    /// The voters with their ports on `localhost`.
+    /// The node ID and port of each voter.
     pub voters: Vec<(i32, u16)>,
     /// The log directory ID that an observer sends in its fetches. It is nil for a voter.
     pub directory_id: Uuid,
@@ -89,7 +89,7 @@ impl Quorum {
         })
     }
 
-    /// Connects to the voters at the hosts that a server with these settings uses.
+    /// Sets each voter's host name from the server's settings (see [`crate::voter_host`]).
     pub(crate) fn with_voter_hosts(
         mut self,
         cx: &Context<'_>,

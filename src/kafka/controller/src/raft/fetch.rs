@@ -98,7 +98,8 @@ impl Raft {
     /// acknowledges them.
     ///
     /// # Errors
-    /// A disk write fails, or the batches are corrupt or do not start at the log end offset.
+    /// A disk write fails, the batches are corrupt or do not start at the log end offset, or the log would be truncated below
+    /// the high watermark.
     pub fn handle_fetch_response(
         &mut self,
         disk: &mut Disk,

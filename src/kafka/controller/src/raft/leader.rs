@@ -115,7 +115,7 @@ impl Raft {
         }
     }
 
-    /// Resigns if a majority of voters has not fetched within the check quorum timeout (KIP-835).
+    /// Resigns if a majority of voters has not fetched within the check quorum timeout.
     pub(super) fn check_quorum(&mut self, now: Time) {
         let lost = matches!(&self.role, Role::Leader(l) if l.check_quorum_at.is_some_and(|at| at <= now));
         if lost {

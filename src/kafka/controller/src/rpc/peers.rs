@@ -111,7 +111,7 @@ impl<T> Peers<T> {
         Peers { client_id, timeout_ms, peers: nodes.map(peer).collect(), next_correlation_id: 0 }
     }
 
-    /// Makes each peer's host the one that [`voter_host`] gives.
+    /// Sets each peer's host from [`voter_host`].
     pub(crate) fn use_voter_hosts(&mut self, settings: &BTreeMap<String, String>, resolver: Resolver<'_>) {
         for peer in &mut self.peers {
             voter_host(settings, peer.id, resolver).clone_into(&mut peer.host);

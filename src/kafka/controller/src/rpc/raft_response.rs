@@ -9,7 +9,7 @@ use ottla_wire::messages::{
 };
 use ottla_wire::{BrokerId, ErrorCode, ResponseKind, str_bytes, topic_name};
 
-/// The node ID and port of each voter. Voters listen on `localhost`.
+/// The node ID and port of each voter. Responses always report the host as `localhost`.
 pub type EndpointTable = [(i32, u16)];
 
 fn to_error_code(error: RaftError) -> i16 {

@@ -1,4 +1,4 @@
-//! What a server loads at startup to accept secured connections, and to open them to other servers.
+//! A server's TLS and SASL configuration for inbound and outbound connections, loaded at startup.
 
 use crate::{
     MetadataRecord, controller_listener, inter_broker_listener, listener_protocol, record::UserScramCredential,
@@ -133,7 +133,7 @@ impl ServerSecurity {
     }
 }
 
-/// Shows no password.
+/// Omits all fields, because they contain passwords.
 impl Debug for ServerSecurity {
     fn fmt(&self, f: &mut Formatter<'_>) -> std::fmt::Result {
         f.write_str("ServerSecurity")

@@ -16,12 +16,12 @@ use ottla_wire::{
 use ottla_world::{ConnectionId, Context, Input, Output, Time};
 use std::sync::Arc;
 
-/// The time until a server learns of its own failed login and may try again (`reconnect.backoff.max.ms`).
+/// The delay before a failed outbound login is reported as a closed connection (`reconnect.backoff.max.ms`).
 const LOGIN_BACKOFF_MS: u64 = 1000;
 
 /// A state machine behind [`SecureConnections`]. One that accepts no connections needs only `deliver`.
 pub trait SecuredServer {
-    /// Handles an input. It gets no frame of a connection before the handshakes, and `Connected` only after them.
+    /// Handles an input. A connection's frames and `Connected` event arrive only after its handshakes complete.
     fn deliver(&mut self, cx: &mut Context<'_>, input: Input);
 
     /// The metadata, which has the SCRAM credentials.
@@ -38,7 +38,7 @@ pub trait SecuredServer {
     fn authenticated(&mut self, _connection: ConnectionId, _principal: KafkaPrincipal) {}
 }
 
-/// Tells a server's outgoing connections apart by their ports. Any other port is a broker's.
+/// Classifies outgoing connections by destination port. A port that is not listed belongs to a broker.
 #[derive(Clone, Debug, Default)]
 pub struct Destinations {
     /// The ID and port of each KRaft controller.
@@ -49,7 +49,7 @@ pub struct Destinations {
 
 #[derive(Clone, Debug)]
 enum State {
-    /// Frames pass, because the handshakes are over or there are none.
+    /// The handshakes are complete or not required, so frames are delivered.
     Open,
     /// A client is logging in at a port.
     Accepting(Box<ServerChannel>, u16),
@@ -68,7 +68,7 @@ pub struct SecureConnections {
     destinations: Destinations,
     log: SocketLog,
     states: OrderedMap<ConnectionId, State>,
-    /// No delayed refusal or backoff ends before this time.
+    /// A lower bound on the time when the next delayed authentication failure or reconnect backoff is due.
     next_wakeup: Option<Time>,
 }
 
@@ -94,7 +94,7 @@ impl SecureConnections {
         self.next_wakeup
     }
 
-    /// Handles an input of the process, and delivers to `server` what is meant for it.
+    /// Handles handshake traffic, and forwards other inputs to `server`.
     pub fn handle(&mut self, cx: &mut Context<'_>, input: Input, server: &mut dyn SecuredServer) {
         if self.next_wakeup.is_some_and(|at| at <= cx.now()) {
             self.wake(cx, server);
@@ -242,7 +242,7 @@ impl SecureConnections {
         }
     }
 
-    /// Sends the delayed refusals and ends the backoffs that are due.
+    /// Sends the delayed authentication failures and ends the backoffs that are due.
     fn wake(&mut self, cx: &mut Context<'_>, server: &mut dyn SecuredServer) {
         self.next_wakeup = None;
         for connection in self.states.keys().copied().collect::<Vec<_>>() {
@@ -266,7 +266,7 @@ impl SecureConnections {
     }
 }
 
-/// Gives a client's frame to its channel, and logs a refusal.
+/// Passes a client's frame to its channel, and logs any authentication failure.
 fn receive(
     cx: &mut Context<'_>,
     channel: &mut ServerChannel,

@@ -20,7 +20,8 @@ impl Display for SecurityLogLine {
     }
 }
 
-/// Writes the lines of one role of a server. `...` replaces the client's port, which a simulated connection does not have.
+/// Logs connection errors for a broker or controller. `...` replaces the client's port, which a simulated connection does not
+/// have.
 #[derive(Clone, Copy, Debug)]
 pub struct SocketLog {
     /// The server's version.
@@ -102,7 +103,7 @@ fn with_causes(exceptions: &[JavaException]) -> String {
     exceptions.iter().map(|exception| one_line(&exception.to_string())).collect::<Vec<_>>().join("\nCaused by: ")
 }
 
-/// A message can quote the client, which must not be able to add lines to the log.
+/// Replaces control characters, so that client-supplied text cannot add lines to the log.
 fn one_line(message: &str) -> String {
     message.replace(char::is_control, " ")
 }

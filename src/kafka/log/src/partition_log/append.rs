@@ -103,7 +103,7 @@ impl PartitionLog {
     }
 
     /// Like [`Self::append_as_leader_from`], but can require that transactional batches were verified with the transaction
-    /// coordinator. `wall_ms` is the wall clock in milliseconds.
+    /// coordinator. `at` holds the leader epoch and the wall clock in milliseconds.
     ///
     /// # Errors
     /// Same as [`Self::append_as_leader`], with `InvalidTxnState` if verification fails.

@@ -1,5 +1,4 @@
-//! The log of one partition (`UnifiedLog`): a sequence of segments, plus leader epochs and producer state. Controllers also use
-//! it for the metadata log.
+//! The log of one partition (`UnifiedLog`): a sequence of segments, plus leader epochs and producer state.
 //!
 //! `log_start_offset <= high_watermark <= log_end_offset` always holds. Every segment except the last is closed and flushed.
 //! Persistent state can be rebuilt from the log's files, except the high watermark, log start offset, recovery point and first

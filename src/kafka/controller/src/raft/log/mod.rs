@@ -30,7 +30,7 @@ pub enum MetadataLogError {
     /// The leader sent a corrupt batch.
     #[error("corrupt batch: {0}")]
     Batch(#[from] RecordError),
-    /// A batch does not start at the log end offset.
+    /// A batch does not start at the log end offset. Also used for a truncation to `got`, below the high watermark `end`.
     #[error("batch at offset {got} does not continue the log that ends at {end}")]
     Gap {
         /// The batch's base offset.
