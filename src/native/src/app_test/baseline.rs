@@ -85,7 +85,7 @@ impl Baseline {
     /// Derives the expected output from the run without faults.
     pub fn expect(&mut self, test: &Test, recording: &Recording) {
         let mut known = BTreeSet::new();
-        let is_new = |it: &&Output| known.insert((it.topic.clone(), Part::Both.of(it), self.matcher.sources(it)));
+        let is_new = |output: &&Output| known.insert((output.topic.clone(), Part::Both.of(output), self.matcher.sources(output)));
         self.tally = self.matcher.tally(&recording.outputs.iter().filter(is_new).cloned().collect::<Vec<_>>());
         self.required = self.tally.clone();
         // A topic outside `--output` is required only if records go there instead of to an output topic, as dead letters do.
@@ -115,7 +115,7 @@ impl Baseline {
     /// The first of these records that has output in this topic, or in any.
     pub fn first_with_writes(&self, mut records: Range<usize>, topic: Option<&str>) -> Option<usize> {
         records
-            .find(|record| self.tally.topics(*record).any(|it| it != RESULTS && topic.is_none_or(|topic| topic == it)))
+            .find(|record| self.tally.topics(*record).any(|name| name != RESULTS && topic.is_none_or(|topic| topic == name)))
     }
 
     /// A topic that a record has reached, although it did not without faults.
@@ -136,13 +136,13 @@ impl Baseline {
     /// Fails if records lack output because the application got stuck, and not because it filters them.
     fn check_finished(&self, test: &Test, recording: &Recording) -> Result<(), TestError> {
         let seen = &recording.seen;
-        let is_open = |record: &usize| !self.tally.counts.contains_key(record) && !seen.offsets.is_passed(*record);
-        let open: Vec<usize> = (0..test.input.records.len()).filter(is_open).collect();
+        let is_unfinished = |record: &usize| !self.tally.counts.contains_key(record) && !seen.offsets.is_passed(*record);
+        let unfinished: Vec<usize> = (0..test.input.records.len()).filter(is_unfinished).collect();
         let is_stuck = |record: &usize| !(1..RETRY_DELIVERIES).contains(&seen.pace.deliveries(*record));
-        match open.first() {
-            Some(first) if recording.crashes > 0 || open.iter().any(is_stuck) => {
+        match unfinished.first() {
+            Some(first) if recording.crashes > 0 || unfinished.iter().any(is_stuck) => {
                 let key = printable(&test.input.records[*first].key);
-                Err(TestError::Application(msg!(test_stuck_without_faults, count = open.len(), key)))
+                Err(TestError::Application(msg!(test_stuck_without_faults, count = unfinished.len(), key)))
             }
             _ => Ok(()),
         }

@@ -54,7 +54,7 @@ const SETTINGS: [(&str, &str); 9] = [
 
 pub struct Cluster {
     pub server: EmbeddedServer,
-    /// The application's traffic waits here during the test's own requests, so it sees each part of the input at once.
+    /// The application's traffic, queued during the test's own requests so that each part of the input appears all at once.
     backlog: Vec<Traffic>,
 }
 
@@ -70,7 +70,7 @@ impl Cluster {
         // This mode prints no status lines.
         serve.json = true;
         let mut cluster = Cluster { server: EmbeddedServer::start(&serve)?, backlog: Vec::new() };
-        // This creates the coordinators' topics. A client that finds none waits for up to a second.
+        // This creates the coordinators' topics. Without them, a client would wait up to a second for its coordinator.
         for key_type in [0, 1] {
             cluster
                 .request(2, FindCoordinatorRequest::default().with_key(str_bytes("ottla")).with_key_type(key_type))?;

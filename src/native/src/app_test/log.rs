@@ -26,7 +26,7 @@ impl Log {
         self.0.try_clone()
     }
 
-    /// Keeps the start of a log that has become too long, which shows how the trouble began.
+    /// Truncates a log that exceeds `MAX_BYTES`. The start is kept, because it shows the first errors.
     pub(super) fn limit_size(&self) {
         if self.0.metadata().is_ok_and(|file| file.len() > MAX_BYTES) && self.0.set_len(MAX_BYTES / 2).is_ok() {
             self.mark(msg!(test_log_cut));

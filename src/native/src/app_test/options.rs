@@ -7,7 +7,7 @@ use std::{path::PathBuf, time::Duration};
 const DEFAULT_PORT: u16 = 9092;
 const DEFAULT_TIMEOUT_S: u64 = 60;
 const MAX_SLOWDOWN: u64 = 5;
-/// This is longer than the default `auto.commit.interval.ms`.
+/// The default of `--idle-timeout`. It is longer than the default `auto.commit.interval.ms`.
 const DEFAULT_IDLE_S: u64 = 8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]

@@ -40,7 +40,7 @@ impl Script {
         Ok(Script { processes, pipes: [stdout.0, stderr.0].map(collect), deadline: Instant::now() + limit })
     }
 
-    /// Whether it has ended or run out of time.
+    /// Whether the command has exited or timed out.
     pub(super) fn is_over(&mut self) -> bool {
         let has_exited = self.processes.status().is_some();
         if has_exited {
@@ -50,7 +50,7 @@ impl Script {
         has_exited && self.pipes.iter().all(JoinHandle::is_finished) || Instant::now() >= self.deadline
     }
 
-    /// Its lines, or why it failed.
+    /// Returns the command's non-empty output lines, or the reason why it failed.
     pub(super) fn finish(mut self) -> Result<Vec<Output>, String> {
         let status = self.processes.status().filter(|_| self.pipes.iter().all(JoinHandle::is_finished));
         let status = status.ok_or(msg!(test_script_timed_out))?;

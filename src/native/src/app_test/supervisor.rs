@@ -27,7 +27,7 @@ pub struct Supervisor {
     pub started_at: Instant,
     /// The statuses of the instances that have exited without being asked to.
     pub crashes: Vec<ExitStatus>,
-    /// When an instance ended whose group members and transactions are not cleaned up yet.
+    /// When an instance last ended. Reset to `None` once its group members and transactions are cleaned up.
     pub ended_at: Option<Instant>,
 }
 

@@ -54,7 +54,7 @@ struct Candidate<'o> {
 impl Candidate<'_> {
     fn table(&self, width: usize, total: usize) -> Option<Table> {
         let [rows, columns] = &self.coordinates;
-        let source = |it: &Signature| Some((it.clone(), rows.get(it)? * width + columns.get(it)?));
+        let source = |signature: &Signature| Some((signature.clone(), rows.get(signature)? * width + columns.get(signature)?));
         let table: Table = self.signatures.iter().map(source).collect::<Option<_>>()?;
         let records: BTreeSet<_> = table.values().filter(|record| **record < total).collect();
         (records.len() == table.len()).then_some(table)
@@ -104,7 +104,7 @@ pub(super) fn trace(
     Ok(candidates
         .iter()
         .rev()
-        .filter_map(|it| Some((it.topic.to_owned(), (it.part, it.table(width, total)?))))
+        .filter_map(|candidate| Some((candidate.topic.to_owned(), (candidate.part, candidate.table(width, total)?))))
         .collect())
 }
 

@@ -14,7 +14,7 @@ use std::{
     ops::Range,
 };
 
-/// What remains of a run when its cluster is gone.
+/// The history and output of a finished run.
 #[derive(Default)]
 pub struct Recording {
     pub seen: Observer,

@@ -106,7 +106,7 @@ impl ClientConnection {
         ClientConnection { responses, unsent_bytes, permits, forwarded: 0, reader, flags, connected_at: Instant::now() }
     }
 
-    /// Lifts the limits on a client that is logging in once `has_logged_in` holds. Returns whether its time has run out.
+    /// Lifts the login's size and time limits once `has_logged_in` returns true. Returns whether the login has timed out.
     pub fn poll_login(&self, has_logged_in: impl FnOnce() -> bool) -> bool {
         let is_logging_in = self.flags.is_logging_in.load(Ordering::Relaxed) && !has_logged_in();
         self.flags.is_logging_in.store(is_logging_in, Ordering::Relaxed);

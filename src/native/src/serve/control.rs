@@ -18,7 +18,7 @@ const CHECK_INTERVAL: Duration = Duration::from_millis(20);
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Reply {
     Done(String),
-    /// With a number that the JSON reply has in a field of this name.
+    /// A success with a number: the name of its JSON field, the number and the message.
     Number(&'static str, i64, String),
     Failed(String),
 }

@@ -59,7 +59,7 @@ pub(super) fn has_room_for<T>(_: &T) -> bool {
     true
 }
 
-/// Logs a problem with accepting connections, which a client's retries would repeat many times a second.
+/// Logs a problem with accepting connections, at most once per `LOG_INTERVAL`, because clients retry many times a second.
 pub(super) fn log_rarely(line: String) {
     static LOGGED: Mutex<Option<Instant>> = Mutex::new(None);
     if let Ok(mut logged) = LOGGED.lock()

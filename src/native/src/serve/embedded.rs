@@ -7,7 +7,7 @@ use ottla_world::ConnectionId;
 use std::time::Duration;
 use tokio::runtime::Runtime;
 
-/// Something that has reached one end of a connection, and is not passed on yet.
+/// A frame or disconnect that was intercepted between a client and a broker, and is not forwarded yet.
 #[derive(Debug)]
 pub enum Traffic {
     Request(ConnectionId, Bytes),

@@ -260,7 +260,7 @@ impl Server {
         for input in self.lab.take_outside() {
             self.registry.iter_mut().for_each(|registry| registry.handle(&mut self.lab, &input));
             match input {
-                // The client has had a real handshake instead.
+                // Drop the frames of the modelled TLS handshake. The client has completed a real one.
                 Input::Frame { frame, .. } if self.protocol().has_tls() && tls_record_size(&frame).is_some() => {}
                 Input::Frame { connection, frame } => self.pass_on(Traffic::Response(connection, frame)),
                 Input::Closed { connection } | Input::ConnectFailed { connection, .. } => {

@@ -1,5 +1,5 @@
-//! Starts the cluster, creates the users and the topics of the options and starts the Schema Registry, without waiting in real time for elections
-//! and session timeouts.
+//! Starts the cluster, creates the configured users and topics, and starts the Schema Registry, without waiting in real time
+//! for elections and session timeouts.
 
 use super::{ServeError, clock, output, schema_registry::SchemaRegistry, security::Security, topic_spec::TopicSpec};
 use crate::messages::msg;
@@ -77,7 +77,7 @@ pub(super) fn start(
         send(lab, CREATE_TOPICS_VERSION, topic.request(PHASE_TIMEOUT_MS.into()))?
             .map_err(|reason| ServeError::Topic(topic.name.clone(), reason))?;
     }
-    // A Compose file starts its own.
+    // A Compose file starts its own registry.
     if let Some(registry) = registry.filter(|_| lab.compose_registry_port().is_none()) {
         registry.spawn(lab, security);
         run_until(lab, &mut |lab| registry.is_ready(lab) || registry.has_exited(lab))?;
@@ -136,7 +136,7 @@ fn exchange(
     Ok(response)
 }
 
-/// The first error of a response with its message, or else its success.
+/// The code and message of a response's first error, or of its first result if there is no error.
 fn outcome(response: &ResponseKind) -> Option<(ErrorCode, String)> {
     let results: Vec<_> = match response {
         ResponseKind::CreateTopics(body) => {

@@ -25,7 +25,7 @@ pub fn parse_outline(text: &str) -> Option<SchemaOutline> {
     Schema::parse_as(text, &[], ottla_schema::Validation::None).ok().as_ref().map(outline)
 }
 
-/// Named types are not expanded, so the parser's nesting limit bounds the recursion.
+/// A short type name, such as `array<int>`. Named types are not expanded, so the parser's nesting limit bounds the recursion.
 fn short_type(schema: &Schema) -> String {
     let name = schema.full_name().rsplit('.').next().unwrap_or_default();
     match schema.element() {
@@ -87,7 +87,7 @@ mod tests {
     #[test]
     fn an_outline_has_short_types_and_defaults() {
         let order = parse_outline(ORDER).unwrap();
-        let fields: Vec<_> = order.fields.iter().map(|one| (&*one.name, &*one.kind, one.default.as_deref())).collect();
+        let fields: Vec<_> = order.fields.iter().map(|field| (&*field.name, &*field.kind, field.default.as_deref())).collect();
         assert_eq!(fields, [("price", "long", None), ("note", "null | string", Some("null"))]);
         assert_eq!(order.name, "shop.Order");
         assert_eq!(parse_outline(r#"{"type": "array", "items": "int"}"#).unwrap().name, "array<int>");

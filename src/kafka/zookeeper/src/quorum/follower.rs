@@ -1,6 +1,6 @@
 //! A follower's connection to the leader and its synchronization state (`Follower`).
 //!
-//! A follower serves clients only after it has all transactions committed before the leader's epoch.
+//! A follower serves clients only after it has all the transactions that were committed before the leader's epoch.
 
 use super::Packet;
 use crate::jute::Writer;

@@ -75,7 +75,7 @@ impl Running {
                 let learner = Learner { id: 0, stage: Stage::Initial, acked: 0, last_received: cx.now() };
                 leader.learners.insert(connection, learner);
             }
-            // The peer may have concluded that this server is the leader before this server has.
+            // The peer may have finished the election first, with this server as the leader.
             Role::Looking(_) => _ = self.pending_learners.insert(connection, Vec::new()),
             Role::Standalone(_) | Role::Following(_) => cx.close(connection),
         }

@@ -26,13 +26,13 @@ pub(super) fn refuse_writes(run: &mut Run<'_>) -> Result<Trigger, TestError> {
         .counts
         .keys()
         .flat_map(|record| baseline.tally.topics(*record))
-        .filter(|it| *it != RESULTS)
+        .filter(|topic| *topic != RESULTS)
         .collect();
-    let alone = topics.iter().filter(|topic| topics.len() > 1 && baseline.required.records_in(topic) > 0);
+    let single_topics = topics.iter().filter(|topic| topics.len() > 1 && baseline.required.records_in(topic) > 0);
     // After a refused write, librdkafka's next produce() raises an exception, which can crash an application that ignores
     // delivery errors. With a single record there is no next call.
-    let again = (!run.application.crashes.is_empty()).then_some(None);
-    for topic in again.into_iter().chain(alone.copied().map(Some)) {
+    let single_record_round = (!run.application.crashes.is_empty()).then_some(None);
+    for topic in single_record_round.into_iter().chain(single_topics.copied().map(Some)) {
         // More input shows whether the refused records were skipped, before a restart would deliver them again.
         run.send_part(PROBE_PERCENT)?;
         run.recover()?;
@@ -56,7 +56,7 @@ fn refuse(run: &mut Run<'_>, percent: usize, topic: Option<&str>) -> Result<bool
     run.seen.refused.clear();
     let (crashes, earlier) = (run.application.crashes.len(), run.seen.writes().count());
     let has_tried =
-        |run: &Run<'_>| run.seen.writes().skip(earlier).any(|write| topic.is_none_or(|it| it == write.topic));
+        |run: &Run<'_>| run.seen.writes().skip(earlier).any(|write| topic.is_none_or(|topic| topic == write.topic));
     let has_fired = run.wait_while_active(run.baseline.behavior.idle_timeout, has_tried)?;
     if has_fired {
         run.wait(MAX_REFUSAL, |run| {

@@ -16,7 +16,7 @@ const WIDTH: usize = 80;
 const LABEL_WIDTH: usize = 11;
 const MAX_KEYS: usize = 3;
 const MAX_LOG_LINES: usize = 8;
-/// Without a terminal, progress is a new line this often.
+/// The interval between progress lines when standard error is not a terminal.
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(20);
 const CLEAR_LINE: &str = "\r\x1b[K";
 const BOLD: &str = "1";
@@ -38,7 +38,7 @@ impl Default for Console {
             is_interactive: is_capable && io::stderr().is_terminal(),
             has_colours: is_capable
                 && io::stdout().is_terminal()
-                && std::env::var_os("NO_COLOR").is_none_or(|it| it.is_empty()),
+                && std::env::var_os("NO_COLOR").is_none_or(|value| value.is_empty()),
             scenario: Cell::new((Scenario::NoFaults, Instant::now())),
             printed_at: Cell::new(Instant::now()),
         }

@@ -19,7 +19,7 @@ const FILES: [(&str, &str); 2] = [
     ("junit.xml", include_str!("junit.xml")),
 ];
 const STYLES: &str = concat!(include_str!("../../../../../www/styles/tokens.css"), include_str!("report.css"));
-/// Both files contain this. A file without it belongs to someone else.
+/// The marker in both report files. An existing file without it is not overwritten.
 const SIGNATURE: &str = "<!-- Written by ottla test -->";
 
 pub struct Report {

@@ -83,7 +83,7 @@ impl Records {
         let first = (example.offset - 2).max(0);
         let shown = first..=committed.unwrap_or(0).max(first + MAX_CELLS as i64 - 1);
         let mut cells: Vec<Cell> =
-            offsets.in_partition(example.partition).filter(|it| shown.contains(&it.1)).map(cell).collect();
+            offsets.in_partition(example.partition).filter(|(_, offset)| shown.contains(offset)).map(cell).collect();
         if cells.len() > MAX_CELLS {
             cells.drain(MAX_CELLS - 2..cells.len() - 2);
             cells[MAX_CELLS - 3].fate = RecordStatus::Gap;

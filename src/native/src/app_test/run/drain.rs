@@ -31,7 +31,7 @@ impl Run<'_> {
         for topic in self.seen.written.iter().filter(is_consumed) {
             let records = self.cluster.read_committed(topic);
             for (_, record) in
-                records.filter(|(partition, it)| offsets.committed(topic, *partition).unwrap_or(0) <= it.offset)
+                records.filter(|(partition, record)| offsets.committed(topic, *partition).unwrap_or(0) <= record.offset)
             {
                 let sources = self.baseline.matcher.sources(&Output::new(topic, record));
                 if sources.is_empty() {

@@ -45,7 +45,7 @@ impl<'a> Gate<'a> {
         });
     }
 
-    /// The held requests of a closed connection never arrive.
+    /// Drops the held requests of a closed connection.
     pub fn discard(&mut self, connection: ConnectionId) {
         self.queues.remove(&connection);
     }

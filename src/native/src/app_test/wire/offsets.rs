@@ -11,7 +11,7 @@ pub struct Offsets {
     pub input: String,
     /// The offset of each record that has been produced.
     pub records: BTreeMap<usize, i64>,
-    /// By topic, group and partition.
+    /// The committed offsets, by topic, group and partition.
     committed: BTreeMap<String, BTreeMap<String, BTreeMap<i32, i64>>>,
     /// The last offset that each open connection has asked for in each partition.
     positions: BTreeMap<(ConnectionId, i32), i64>,

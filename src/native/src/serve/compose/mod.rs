@@ -36,7 +36,7 @@ impl ComposeFile {
         let absolute = std::path::absolute(path).map_err(failed)?;
         let directory = absolute.parent().unwrap_or(&absolute);
         let mut inputs = ComposeInputs::default();
-        let name = directory.canonicalize().ok().and_then(|it| Some(it.file_name()?.to_string_lossy().into_owned()));
+        let name = directory.canonicalize().ok().and_then(|path| Some(path.file_name()?.to_string_lossy().into_owned()));
         inputs.directory_name = name.unwrap_or_default();
         let variables =
             std::env::vars_os().filter_map(|(name, value)| name.into_string().ok().zip(value.into_string().ok()));
@@ -67,7 +67,7 @@ impl ComposeFile {
         report::text(report, &self.path.display().to_string(), &text)
     }
 
-    /// Checks the file before it is served. One whose brokers start is served even if clients would fail, as under Docker.
+    /// Checks the file before it is served. If its brokers start, it is served even if clients would fail, as under Docker.
     pub(super) fn check_before_serving(&self, options: &Options) -> Result<(), ServeError> {
         let report = check_compose(&self.bytes, &self.inputs);
         if report.attempts.is_empty() {
@@ -100,11 +100,11 @@ impl ComposeFile {
     /// The variables of the environment that give a server a password.
     fn secret_variables(&self, detector: &Detector) -> Vec<&String> {
         let Ok(project) = ottla_compose::parse(&self.bytes, &self.inputs) else { return Vec::new() };
-        let settings = project.services.iter().filter(|it| it.server().is_some()).flat_map(|it| &it.environment);
+        let settings = project.services.iter().filter(|service| service.server().is_some()).flat_map(|service| &service.environment);
         let secrets: Vec<_> =
-            settings.filter(|it| detector.secret_name(&format!("{}={}", it.name, it.value)).is_some()).collect();
+            settings.filter(|setting| detector.secret_name(&format!("{}={}", setting.name, setting.value)).is_some()).collect();
         let used = self.inputs.variables.iter().filter(|(name, _)| project.used_variables.contains(name));
-        let is_secret = |value: &str| !value.is_empty() && secrets.iter().any(|it| it.value.contains(value));
+        let is_secret = |value: &str| !value.is_empty() && secrets.iter().any(|secret| secret.value.contains(value));
         used.filter(|(_, value)| is_secret(value)).map(|(name, _)| name).collect()
     }
 

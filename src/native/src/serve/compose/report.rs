@@ -20,8 +20,8 @@ pub(super) fn text(report: &ComposeReport, path: &str, file: &str) -> String {
         parts.push(format!("{}\n{}", attempt.label, steps.collect::<String>()));
     }
     let detector = Detector::new();
-    parts.extend(report.problem.iter().map(|it| problem(it, path, file, &detector)));
-    parts.extend(report.fix.iter().map(|it| fix(it, &detector)));
+    parts.extend(report.problem.iter().map(|found| problem(found, path, file, &detector)));
+    parts.extend(report.fix.iter().map(|proposed| fix(proposed, &detector)));
     parts.extend(report.usage.iter().map(|usage| wrap_text(usage, "")));
     parts.extend(Some(remarks(report)).filter(|text| !text.is_empty()));
     printable(&parts.join("\n"))
@@ -44,7 +44,7 @@ pub(super) fn json(mut report: ComposeReport) -> String {
 
 /// The skipped services and the notes.
 pub(super) fn remarks(report: &ComposeReport) -> String {
-    let skipped = report.skipped.iter().map(|it| msg!(cli_compose_skipped, service = it.service, reason = it.reason));
+    let skipped = report.skipped.iter().map(|skipped| msg!(cli_compose_skipped, service = skipped.service, reason = skipped.reason));
     let notes = report.notes.iter().map(|note| match note.line {
         Some(line) => msg!(cli_compose_note_at, line, text = note.text),
         None => msg!(cli_compose_note, text = note.text),

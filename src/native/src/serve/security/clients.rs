@@ -30,7 +30,7 @@ impl Security {
         properties
     }
 
-    /// What a real client needs in `client.properties`, with placeholders in capitals for what the server must not or cannot say.
+    /// What a real client needs in `client.properties`, with placeholders in capitals for passwords and unknown values.
     fn client_properties(&self) -> Vec<(&'static str, String)> {
         let name = self.users.keys().next().filter(|_| self.users.len() == 1).map_or("USER", String::as_str);
         self.properties(name, "PASSWORD", |file| match &self.profile.example_certificates {
@@ -52,7 +52,7 @@ impl Security {
         text
     }
 
-    /// Adds the same to the ready line of `--json`.
+    /// Adds the client settings to the ready line of `--json`.
     pub fn describe(&self, ready: &mut Value) {
         ready["security_protocol"] = self.profile.protocol().name().into();
         ready["sasl_mechanisms"] = self.profile.mechanisms.clone().into();

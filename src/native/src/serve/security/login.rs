@@ -1,6 +1,6 @@
 //! The login of the console and the Schema Registry.
 //!
-//! Each acts as one user of the cluster. Its port asks for that user's password, or it would lend the user's rights to anyone.
+//! Each acts as one user of the cluster. Its port requires that user's password, so that others do not get the user's rights.
 
 use super::users::Secret;
 use base64::{Engine as _, engine::general_purpose::STANDARD};

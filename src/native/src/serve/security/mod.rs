@@ -40,8 +40,8 @@ pub(super) const AUTHORIZER_SETTINGS: [&str; 2] = [SUPER_USERS, ALLOW_EVERYONE];
 /// Settings that choose among the JDK's implementations of TLS.
 pub(super) const JDK_SETTINGS: [&str; 3] =
     ["ssl.keymanager.algorithm", "ssl.trustmanager.algorithm", "ssl.secure.random.implementation"];
-/// The offset of the internal listener's ports from the client listener's. The controllers and ZooKeeper are below it.
-const INTERNAL_ABOVE: u16 = 200;
+/// The offset of the internal listener's ports from the client listener's. Controllers and ZooKeeper use smaller offsets.
+const INTERNAL_PORT_OFFSET: u16 = 200;
 
 /// The security of a cluster. It does not implement `Debug`, which would print passwords.
 pub(super) struct Security {
@@ -152,7 +152,7 @@ impl Security {
 
     /// The internal listener's port on the first broker.
     pub fn internal_port(config: &LabConfig) -> u16 {
-        config.base_port + INTERNAL_ABOVE
+        config.base_port + INTERNAL_PORT_OFFSET
     }
 
     /// Adds the listeners and the authorizer to a configuration, which then holds passwords and must not be stored.
@@ -209,7 +209,7 @@ pub(super) fn remove(config: &mut LabConfig, dir: &Path) -> bool {
     dir.join(profile::FILE).exists()
 }
 
-/// Refuses a configuration that invites clients from other machines.
+/// Refuses a configuration that could advertise addresses other than loopback.
 fn check_addresses(config: &LabConfig) -> Result<(), String> {
     let option = match config.external_listener {
         Some(_) => "--external-listener",

@@ -37,7 +37,7 @@ pub struct SecurityOptions {
     pub schema_registry_user: Option<String>,
 }
 
-/// A value of `ssl.client.auth`. The names are stored.
+/// A value of `ssl.client.auth`. The variant names are stored in `--data`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, clap::ValueEnum)]
 #[serde(rename_all = "snake_case")]
 pub enum ClientAuth {

@@ -1,7 +1,7 @@
 //! The security options after defaults, and the file in which `--data` stores them.
 //!
-//! They are apart from the cluster's configuration, which is written only once, so that a cluster which was secured later stays
-//! secured.
+//! The file is separate from the cluster's configuration, which is written only once, so that security which is added later
+//! is also stored.
 
 use super::{
     options::{self, ClientAuth, MECHANISMS, PLAIN, SecurityOptions},
@@ -18,7 +18,7 @@ use std::{
 
 pub(super) const FILE: &str = "ottla-security.json";
 
-/// What a cluster's listener requires. The field names are stored.
+/// What a cluster's listener requires. The field names are part of the file format.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(super) struct Profile {
@@ -98,7 +98,7 @@ impl Profile {
         }
         let absolute = |file: &PathBuf| path::absolute(file).unwrap_or_else(|_| file.clone());
         let chosen = if options.sasl_mechanisms.is_empty() { &self.mechanisms } else { &options.sasl_mechanisms };
-        let is_enabled = |name: &&str| protocol.has_sasl() && (chosen.is_empty() || chosen.iter().any(|it| it == name));
+        let is_enabled = |name: &&str| protocol.has_sasl() && (chosen.is_empty() || chosen.iter().any(|mechanism| mechanism == name));
         self.mechanisms = MECHANISMS.into_iter().filter(is_enabled).map(str::to_owned).collect();
         self.users_file = options.users_file.as_ref().map(absolute).or(self.users_file).filter(|_| protocol.has_sasl());
         if !options.ssl_keystore.is_empty() || options.example_certificates.is_some() {

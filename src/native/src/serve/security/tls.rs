@@ -88,8 +88,8 @@ impl Tls {
         let config = config.map_err(|error| failed(&key_store_problem(&store, &error)))?;
         // The lab's own clients, such as the console's commands, present an example certificate. They do not pass through rustls.
         let own = Certificate::from_pem(example(EXAMPLE_CA).as_bytes()).unwrap_or_default();
-        let encode = |it: &Certificate| {
-            format!("-----BEGIN CERTIFICATE----- {} -----END CERTIFICATE-----", STANDARD.encode(it.der()))
+        let encode = |certificate: &Certificate| {
+            format!("-----BEGIN CERTIFICATE----- {} -----END CERTIFICATE-----", STANDARD.encode(certificate.der()))
         };
         let trusted = issuers.iter().chain(&own).map(encode).collect::<Vec<_>>().join(" ");
         Ok(Tls { acceptor: Arc::new(config).into(), handshakes: Semaphore::new(MAX_HANDSHAKES).into(), trusted })

@@ -27,11 +27,11 @@ use std::{
 };
 
 const PAGE: &str = "live.html";
-/// After the event loop has answered a poll, the next one waits this many times as long. However many pages are open, they get about
-/// 3% of the loop's time.
-const REST_FACTOR: u32 = 30;
-/// A poll can seem slow because the process was suspended.
-const MAX_REST: Duration = Duration::from_secs(5);
+/// The delay before the next poll, as a multiple of the last poll's duration. However many pages are open, they get about 3% of
+/// the event loop's time.
+const POLL_DELAY_FACTOR: u32 = 30;
+/// Limits the delay, because a poll can seem slow if the process was suspended.
+const MAX_POLL_DELAY: Duration = Duration::from_secs(5);
 
 /// The live page's files and its share of the event loop.
 pub struct LivePage {
@@ -80,14 +80,14 @@ impl LivePage {
             let start = Instant::now();
             (lab.live_state(&poll), start.elapsed())
         })?;
-        *next_poll = Instant::now() + MAX_REST.min(took * REST_FACTOR);
+        *next_poll = Instant::now() + MAX_POLL_DELAY.min(took * POLL_DELAY_FACTOR);
         drop(next_poll);
         state.server.clone_from(&self.server);
         Some(text(JSON, encode(&state)))
     }
 }
 
-/// Only the site's assets. Its other pages and its service worker would take over the console's origin.
+/// Serves only the site's hashed assets. Its other pages and its service worker would take over the console's origin.
 impl Files for LivePage {
     fn content(&self, name: &str, request: &Request) -> Option<Content> {
         has_hash(name).then(|| self.read(name, request))?

@@ -34,7 +34,7 @@ pub struct ConfigKey {
     pub default: Option<String>,
     /// The importance.
     pub importance: Importance,
-    /// One short sentence.
+    /// The description, in one short sentence.
     pub doc: String,
     /// The group.
     pub group: Option<String>,

@@ -22,7 +22,7 @@ pub(super) enum Charset {
     Utf16,
     Utf16Be,
     Utf16Le,
-    /// One byte for each character up to this one.
+    /// A single-byte character set, with its highest code point.
     Narrow(u8),
 }
 

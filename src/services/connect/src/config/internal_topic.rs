@@ -17,7 +17,7 @@ impl InternalTopic {
         ["config.storage.", "offset.storage.", "status.storage."][self as usize]
     }
 
-    /// Checks that an existing topic is compacted and has no retention limit.
+    /// Checks that an existing topic has `cleanup.policy=compact`, without `delete`.
     pub fn verify(self, topic: &str, info: &TopicLogInfo) -> Result<(), JavaError> {
         if info.is_compact_only() {
             return Ok(());

@@ -16,7 +16,7 @@ const LOGGER: &str = "org.apache.kafka.connect.file.FileStreamSourceTask";
 
 /// How long the task waits at the end of the file, or for a missing file.
 const WAIT_MS: u64 = 1000;
-/// The most that one poll reads.
+/// The maximum size of one read from the file.
 const READ_BYTES: u64 = 256 * 1024;
 
 pub(super) const PLUGIN: ConnectorPlugin = ConnectorPlugin {

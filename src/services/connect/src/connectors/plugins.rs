@@ -42,7 +42,7 @@ impl Plugins {
             file_connectors: location.or_else(|| is_on_class_path(tool).then(|| CLASS_PATH.to_owned())),
             needs_manifests: worker
                 .get("plugin.discovery")
-                .is_some_and(|it| it.trim().eq_ignore_ascii_case("service_load")),
+                .is_some_and(|mode| mode.trim().eq_ignore_ascii_case("service_load")),
         }
     }
 
@@ -92,7 +92,7 @@ impl Plugins {
 }
 
 /// The name of an existing file or directory. Tutorials run in Kafka's directory, and the lab's terminals start in the home
-/// directory, so a relative path there may also start at Kafka's.
+/// directory, so from there a relative path is also resolved against Kafka's directory.
 fn existing_name(tool: &Tool<'_, '_>, path: &str) -> Option<String> {
     let (files, cwd) = (Files::new(tool.cx), tool.invocation.cwd.as_str());
     let directories = [Some(cwd), cwd.is_empty().then_some(KAFKA_HOME)];

@@ -103,7 +103,7 @@ fn job_status(job: &Job, status: &Status, is_restarting: bool) -> Json {
 
 pub(super) fn offsets(offsets: &[ConnectorOffset]) -> Json {
     let entry =
-        |it: &ConnectorOffset| object([("partition", hash_map(&it.partition)), ("offset", hash_map(&it.offset))]);
+        |entry: &ConnectorOffset| object([("partition", hash_map(&entry.partition)), ("offset", hash_map(&entry.offset))]);
     object([("offsets", Json::Array(offsets.iter().map(entry).collect()))])
 }
 

@@ -63,7 +63,7 @@ impl StandaloneHerder {
                 ConfigRecord::task_batches(&name, configs)
                     .into_iter()
                     .flatten()
-                    .for_each(|it| _ = base.state.apply(it));
+                    .for_each(|record| _ = base.state.apply(record));
                 base.state.tasks(&name).iter().for_each(|task| _ = base.start(tool, task));
             }
             Step::SetTargetState(name, state) => {

@@ -103,7 +103,7 @@ impl ConnectMain {
 fn daemonize(tool: &mut Tool<'_, '_>, args: &[String], output: &str) {
     let mut invocation = tool.invocation.clone();
     invocation.args = args.to_vec();
-    // A full disk only costs the log.
+    // The worker starts even if its log file cannot be written.
     _ = tool.cx.disk().replace(output, b"");
     let file = Sink::File(output.to_owned());
     invocation.spawn(tool.cx, Stdio { stdout: file.clone(), stderr: file, ..Stdio::null() });

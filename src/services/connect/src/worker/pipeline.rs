@@ -45,7 +45,7 @@ pub(super) struct Pipeline {
 impl Pipeline {
     pub fn new(settings: ConnectorSettings<'_>) -> Result<Pipeline, JavaError> {
         let [key, value, header] =
-            ["key.converter", "value.converter", "header.converter"].map(|it| settings.converter(it));
+            ["key.converter", "value.converter", "header.converter"].map(|name| settings.converter(name));
         Ok(Pipeline {
             key: Converter::new(key.0, &key.1, true)?,
             value: Converter::new(value.0, &value.1, false)?,
@@ -68,7 +68,7 @@ impl Pipeline {
             values.push(to_traced_value(&record.value.value));
             let record = pipeline.transform(record.clone(), values)?;
             let Pipeline { key, value, header, .. } = pipeline;
-            let convert = |it: Header| Ok((it.key, header.from_connect(&it.data)?));
+            let convert = |entry: Header| Ok((entry.key, header.from_connect(&entry.data)?));
             let headers = record.headers.into_iter().map(convert).collect::<Result<_, JavaError>>();
             let headers = stage_result(headers.into(), "HEADER_CONVERTER", &header.plugin().class)?;
             let key =
@@ -180,7 +180,7 @@ impl Pipeline {
     /// The stages that a value passes, in order.
     pub fn stages(&self, kind: ConnectorType) -> Vec<TaskStage> {
         let stage =
-            |it: &TransformationStage| TaskStage { class: it.plugin().class.clone(), alias: Some(it.alias().into()) };
+            |stage: &TransformationStage| TaskStage { class: stage.plugin().class.clone(), alias: Some(stage.alias().into()) };
         let mut stages: Vec<_> = self.transforms.stages().iter().map(stage).collect();
         let index = if kind == ConnectorType::Sink { 0 } else { stages.len() };
         stages.insert(index, TaskStage { class: self.value.plugin().class.clone(), alias: None });

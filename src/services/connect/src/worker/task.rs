@@ -20,7 +20,7 @@ pub(super) struct Env<'a, 't, 'w> {
     pub monitor: &'a mut Monitor,
 }
 
-/// The part of a task that depends on its direction. Each method that returns `Poll` is repeated until it is `Ready`.
+/// The part of a task that differs between sources and sinks. Each method that returns `Poll` is repeated until it is `Ready`.
 pub(super) trait Runtime {
     fn handle(&mut self, cx: &mut Context<'_>, input: &Input);
     fn start(&mut self, env: &mut Env<'_, '_, '_>) -> Poll<Result<(), JavaError>>;

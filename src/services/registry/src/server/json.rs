@@ -60,7 +60,7 @@ fn typed_member<T>(
     member(object, name).map(|value| convert(value).ok_or_else(|| WrongType::new(java_type, value))).transpose()
 }
 
-/// Like Jackson, these three accept another scalar whose text fits the type.
+/// Reads a string member. Like Jackson, this, `int_member` and `bool_member` accept any scalar whose text fits the type.
 pub(super) fn string_member(object: &Json, name: &str) -> Result<Option<String>, WrongType> {
     typed_member(object, name, "java.lang.String", scalar_text)
 }

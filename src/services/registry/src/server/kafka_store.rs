@@ -1,4 +1,4 @@
-//! Keeps the store equal to its topic: loads it at startup, follows it, and protects it from skipped records.
+//! Loads the store from its topic, applies new records, and rewrites the keys whose latest record was invalid.
 
 use super::{
     config::RegistryConfig,

@@ -125,7 +125,7 @@ impl Writer {
     /// Applies the timeout, starts the next job, and returns the jobs that have finished.
     pub fn poll(&mut self, now: Time, kafka: &mut KafkaStore, timeout_ms: u64) -> Vec<(Job, RestResult<String>)> {
         if self.attempt.as_ref().is_some_and(|attempt| attempt.deadline <= now) {
-            // Those that have waited as long fail too, so that the delay does not grow with the queue.
+            // Fail every job that is older than the timeout, so that the delay does not grow with the queue.
             while let Some(job) = self.jobs.front().filter(|job| job.received.plus_millis(timeout_ms) <= now) {
                 self.finish(Err(job.operation.timed_out()));
             }

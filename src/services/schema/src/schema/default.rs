@@ -36,7 +36,7 @@ impl FieldNode {
 struct Defaults<'a> {
     graph: &'a Graph,
     budget: &'a mut Budget,
-    /// Java's parser takes any string for an enum or a fixed. An unknown symbol fails only when it is used.
+    /// Whether the parser is only validating. Java then takes any string for an enum or a fixed; an unknown symbol fails on use.
     is_check: bool,
 }
 

@@ -20,7 +20,8 @@ use crate::{Error, Json, Value};
 /// An Avro schema, or a type inside one. It is cheap to clone.
 ///
 /// A use of a named type leads to its definition, so a walk over a recursive schema must remember the names it has
-/// seen, and a chain of names can be longer than any nesting limit. The schema displays as Java's `Schema.toString()`, and two schemas are equal if they display alike.
+/// seen, and a chain of names can be longer than any nesting limit. The schema displays as Java's `Schema.toString()`,
+/// and two schemas are equal if they display alike.
 #[derive(Clone)]
 pub struct Schema {
     graph: Arc<Graph>,

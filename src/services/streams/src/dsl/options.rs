@@ -81,7 +81,7 @@ impl Consumed {
 /// The type of a join.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum JoinType {
-    /// Only matches give results.
+    /// Only records with a match on the other side give results.
     Inner,
     /// The left side also gives results without a match.
     Left,

@@ -43,7 +43,7 @@ impl fmt::Display for Exception {
 
 impl std::error::Error for Exception {}
 
-/// A failure of a task. The task can continue only after a `Deserialization` error.
+/// A failure of a task. An exception handler may skip the record after a `Deserialization` or `Processing` error.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TaskError {
     /// A deserializer rejected an input record.

@@ -15,7 +15,7 @@ use crate::{
     topology::{StoreId, Topology},
 };
 
-/// The surroundings of a task while it processes a record or flushes.
+/// The environment of a task while it processes a record or flushes.
 #[derive(Debug)]
 pub struct Context<'a> {
     /// The wall-clock time.

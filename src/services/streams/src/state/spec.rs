@@ -144,7 +144,7 @@ impl StoreSpec {
         self.window(&key).map(|_| key)
     }
 
-    /// A stored value as a view shows it.
+    /// Decodes a stored value for display.
     pub fn display_value(&self, bytes: &[u8]) -> Result<Value, Exception> {
         let serde = self.serdes.value_serde();
         match self.kind {

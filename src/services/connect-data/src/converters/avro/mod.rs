@@ -136,7 +136,7 @@ enum Action {
     Deserialize,
 }
 
-/// The converter's exception for one of the serializer or deserializer. Timeouts and connection failures are retriable.
+/// Wraps a serializer or deserializer error in the converter's exception. Timeouts and connection failures are retriable.
 fn wrap(error: JavaError, topic: &str, action: Action) -> JavaError {
     let (doing, failed, timed_out) = match action {
         Action::Serialize => ("serializing Avro", format!("Failed to serialize Avro data from topic {topic}"), " :"),

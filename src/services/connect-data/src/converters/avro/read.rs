@@ -63,7 +63,7 @@ pub(super) fn split_entry(entry: AvroValue) -> Option<(AvroValue, AvroValue)> {
     Some(if name == "key" { (first, second) } else { (second, first) })
 }
 
-/// A value that contains no others. Any other becomes null.
+/// Converts a scalar. Records, arrays, maps and unions become null.
 pub(super) fn scalar(data: AvroValue) -> Value {
     match data {
         AvroValue::Boolean(value) => Value::Boolean(value),

@@ -124,9 +124,9 @@ impl Reader {
 
     fn record(&mut self, avro: &AvroSchema) -> Result<SchemaBuilder> {
         let mut builder = SchemaBuilder::new(Type::Struct);
-        self.add_doc(&mut builder, names::RECORD_DOC.to_owned(), avro.doc());
+        self.add_metadata_parameter(&mut builder, names::RECORD_DOC.to_owned(), avro.doc());
         for field in avro.fields() {
-            self.add_doc(&mut builder, names::parameter("field.doc", field.name()), field.doc());
+            self.add_metadata_parameter(&mut builder, names::parameter("field.doc", field.name()), field.doc());
             builder.add_field(
                 field.name(),
                 self.schema(&field.schema(), &Usage { field: Some(&field), ..Usage::default() })?,
@@ -137,8 +137,8 @@ impl Reader {
 
     fn symbols(&self, avro: &AvroSchema) -> SchemaBuilder {
         let (mut builder, name) = (SchemaBuilder::new(Type::String), names::split(avro.full_name()).1);
-        self.add_doc(&mut builder, names::parameter("enum.doc", name), avro.doc());
-        self.add_doc(&mut builder, names::parameter("enum.default", name), avro.enum_default());
+        self.add_metadata_parameter(&mut builder, names::parameter("enum.doc", name), avro.doc());
+        self.add_metadata_parameter(&mut builder, names::parameter("enum.default", name), avro.enum_default());
         builder.parameters.push((names::ENUM.to_owned(), avro.full_name().to_owned()));
         builder
             .parameters
@@ -161,8 +161,8 @@ impl Reader {
         Ok(builder)
     }
 
-    /// Adds a parameter that only `connect.meta.data` asks for.
-    fn add_doc(&self, builder: &mut SchemaBuilder, name: String, text: Option<&str>) {
+    /// Adds a schema parameter if `connect.meta.data` is enabled.
+    fn add_metadata_parameter(&self, builder: &mut SchemaBuilder, name: String, text: Option<&str>) {
         builder.parameters.extend(text.filter(|_| self.settings.has_metadata).map(|text| (name, text.to_owned())));
     }
 
@@ -193,7 +193,7 @@ impl Reader {
     fn add_default(&self, builder: &mut SchemaBuilder, avro: &AvroSchema, field: Option<&Field>) {
         let (of_field, stored) = (field.and_then(Field::default), avro.prop("connect.default"));
         if of_field.is_some() && stored.is_none() {
-            self.add_doc(builder, names::FIELD_DEFAULT.to_owned(), Some("true"));
+            self.add_metadata_parameter(builder, names::FIELD_DEFAULT.to_owned(), Some("true"));
         }
         let Some(default) = of_field.or_else(|| stored_default(avro, stored?)) else { return };
         if builder.ty != Type::Struct

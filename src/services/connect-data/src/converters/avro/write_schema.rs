@@ -92,7 +92,8 @@ impl Writer {
         Ok(members.into())
     }
 
-    /// Records a named type. A different type with the same name is defined again, which Avro's parser refuses.
+    /// Records a named type, and returns whether it was already defined. A different type with the same name is defined again,
+    /// which Avro's parser refuses.
     fn is_defined(&mut self, name: &str, schema: &Schema) -> bool {
         self.defined.insert(name.to_owned(), schema.clone()).is_some_and(|earlier| {
             (earlier.ty, earlier.fields(), &earlier.key_schema, &earlier.value_schema)

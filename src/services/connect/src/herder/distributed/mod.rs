@@ -218,7 +218,7 @@ impl DistributedHerder {
             ConfigUpdate::TargetState(name) => _ = updates.target_states.insert(name),
             ConfigUpdate::Restart(name, request) => {
                 let merged = updates.restarts.entry(name).or_insert(request);
-                *merged = std::cmp::max_by_key(*merged, request, |it| (!it.only_failed, it.include_tasks));
+                *merged = std::cmp::max_by_key(*merged, request, |restart| (!restart.only_failed, restart.include_tasks));
             }
             ConfigUpdate::LoggerLevel(logger, level) => _ = base.loggers.set_level(&logger, &level, tool.cx.wall_ms()),
         }
@@ -267,7 +267,7 @@ impl DistributedHerder {
         result: Result<(), JavaError>,
     ) {
         match (purpose, result) {
-            (Purpose::Request { caller, reply, .. }, Ok(())) => base.replies.extend(reply.map(|it| (caller, Ok(it)))),
+            (Purpose::Request { caller, reply, .. }, Ok(())) => base.replies.extend(reply.map(|reply| (caller, Ok(reply)))),
             (Purpose::Request { caller, failure, .. }, Err(error)) => {
                 self.steps.retain(|step| !matches!(step, Step::ModifyOffsets(other, ..) if *other == caller));
                 base.replies.push((caller, Err(connect_exception(failure).caused_by(error).into())));
@@ -301,7 +301,7 @@ impl DistributedHerder {
         self.wakeup
     }
 
-    /// A timer of the herder's own that has expired waits for whatever blocks the herder, and needs no wakeup.
+    /// The next wakeup. The herder's expired timers are left out, because they are handled once the herder is unblocked.
     fn compute_wakeup(&self, cx: &Context<'_>, base: &AbstractHerder) -> Option<Time> {
         let now = cx.now();
         let step = self.steps.front().and_then(|step| match step {

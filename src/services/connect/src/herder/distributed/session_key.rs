@@ -65,13 +65,13 @@ impl DistributedHerder {
         let (status, message) = match (signature, &base.state.session_key) {
             _ if !self.is_sessioned() => return Ok(()),
             (None, _) => (400, "Internal request missing required signature".to_owned()),
-            (Some(it), _) if it.algorithm != ALGORITHM => (400, format!("Algorithm {} not available", it.algorithm)),
+            (Some(signature), _) if signature.algorithm != ALGORITHM => (400, format!("Algorithm {} not available", signature.algorithm)),
             (_, None) => {
                 let text = "This worker is still starting up and has not been able to read a session key from the config \
                             topic yet";
                 (503, text.to_owned())
             }
-            (Some(it), Some(key)) if it.value == hmac(key, &it.body) => return Ok(()),
+            (Some(signature), Some(key)) if signature.value == hmac(key, &signature.body) => return Ok(()),
             _ => (403, "Internal request contained invalid signature.".to_owned()),
         };
         Err(HerderError::Status(status, message))

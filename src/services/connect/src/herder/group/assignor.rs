@@ -62,7 +62,7 @@ impl CooperativeAssignor {
         self.handle_lost(now, &lost, &mut loads, &mut unassigned);
         if self.scheduled_rebalance.is_none() {
             self.balance(now, configured, &mut loads);
-            // A lost job that its candidate cannot keep runs nowhere, so no revocation would cause another rebalance for it.
+            // Reassign the lost jobs that balancing removed. They are not running, so no revocation triggers another rebalance.
             let kept: BTreeSet<&Job> = loads.values().flatten().collect();
             unassigned.extend(lost.iter().filter(|job| !kept.contains(job)).cloned());
         } else {

@@ -8,7 +8,7 @@ use ottla_java::Tool;
 use ottla_world::{Context, Input, Time};
 
 const LOGGER: &str = "org.apache.kafka.connect.storage.KafkaConfigBackingStore";
-/// The length of a string in the group's protocol, which limits a connector's name.
+/// The maximum length of a string in the group's protocol, which limits a connector's name.
 const MAX_KEY_BYTES: usize = i16::MAX as usize;
 
 /// Batches of records, and the `purpose` with which their result is reported. Each batch is acknowledged and read back before
@@ -92,7 +92,7 @@ impl<T> ConfigStore<T> {
                 TopicLogEvent::Sent { result: Ok(_), .. } => {}
                 TopicLogEvent::Sent { send, result: Err(error) } => {
                     let failed = self.writes.extract_if(.., |pending| pending.sends.contains(&send));
-                    events.extend(failed.map(|it| ConfigStoreEvent::Written(it.write.purpose, Err(error.clone()))));
+                    events.extend(failed.map(|pending| ConfigStoreEvent::Written(pending.write.purpose, Err(error.clone()))));
                 }
                 TopicLogEvent::ReadToEnd(read) => {
                     let done = self.writes.extract_if(.., |pending| pending.read == read).next();

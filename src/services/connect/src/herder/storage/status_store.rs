@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const LOGGER: &str = "org.apache.kafka.connect.storage.KafkaStatusBackingStore";
 
-/// With a topic, a change becomes visible when it has been read back. Without one, it is visible at once.
+/// The status store. With a status topic, a change becomes visible when it has been read back; without one, at once.
 #[derive(Clone, Default)]
 pub(crate) struct StatusStore {
     log: Option<TopicLog>,

@@ -96,7 +96,7 @@ fn check_topics(properties: &Properties, infos: &mut ConfigInfos) {
         );
     }
     let matches =
-        |pattern: &&str| ottla_java::Pattern::new(pattern).and_then(|it| it.matches(dead_letters)) == Ok(true);
+        |pattern: &&str| ottla_java::Pattern::new(pattern).and_then(|regex| regex.matches(dead_letters)) == Ok(true);
     if let Some(regex) = regex.filter(matches) {
         infos.add_error(
             "topics.regex",
@@ -119,9 +119,9 @@ fn check_group(config: &WorkerConfig, properties: &Properties, infos: &mut Confi
     }
 }
 
-/// No worker has exactly-once support, and no connector defines transaction boundaries.
+/// Rejects `exactly.once.support=required` and `transaction.boundary=connector`, which Ottla does not support.
 fn check_exactly_once(plugin: &ConnectorPlugin, properties: &Properties, infos: &mut ConfigInfos) {
-    let is = |name, value: &str| setting(properties, name).is_some_and(|it| it.eq_ignore_ascii_case(value));
+    let is = |name, value: &str| setting(properties, name).is_some_and(|given| given.eq_ignore_ascii_case(value));
     if is("exactly.once.support", "required") {
         infos.add_error("exactly.once.support", "This worker does not have exactly-once source support enabled.");
         // Standard input has no offsets.
@@ -155,7 +155,9 @@ fn check_converters(properties: &Properties, infos: &mut ConfigInfos) {
 /// The definitions of any plugin's settings. A connector's own come first.
 pub(crate) fn plugin_config(config: &WorkerConfig, name: &str) -> Result<Json, JavaError> {
     let (own, common) = match (config.plugins().connector(name), plugins::find_any(name)) {
-        (Ok(it), _) => (it.config_def(), [definitions::common(it, None), definitions::by_type(it.kind)].concat()),
+        (Ok(plugin), _) => {
+            (plugin.config_def(), [definitions::common(plugin, None), definitions::by_type(plugin.kind)].concat())
+        }
         (_, Some(plugin)) => (plugin.config_def(), Vec::new()),
         _ => return Err(not_found(format!("Unknown plugin {name}."))),
     };

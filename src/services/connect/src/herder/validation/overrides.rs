@@ -59,7 +59,7 @@ pub(super) fn validate(
             let parsed = key.map(|key| ConfigValue::parse(&name, key.ty, &value)).transpose();
             let parsed = parsed.map_err(|error| JavaError::config(error.to_string()))?;
             let value =
-                parsed.filter(|it| matches!(it, ConfigValue::Password(_))).map_or(value, |it| it.to_java_text());
+                parsed.filter(|parsed| matches!(parsed, ConfigValue::Password(_))).map_or(value, |parsed| parsed.to_java_text());
             let refusal = format!(
                 "The '{}' policy does not allow '{name}' to be overridden in the connector configuration.",
                 policy(config)

@@ -69,7 +69,7 @@ impl Reader {
             Some(b'"') => self.value().map(Some),
             _ => self
                 .value::<IgnoredAny>()
-                .map(|_| Some(self.text[start..self.next].to_owned()).filter(|it| it != "null")),
+                .map(|_| Some(self.text[start..self.next].to_owned()).filter(|text| text != "null")),
         }
     }
 

@@ -50,7 +50,7 @@ impl SinkRequest {
             match event.result.and_then(listed_offsets) {
                 Ok(Some(offsets)) => self.result = Ok(OffsetsResponse::Offsets(offsets)),
                 Ok(None) => {}
-                // A reset is idempotent, and an earlier one has deleted the group.
+                // A group that does not exist has no offsets, so the reset succeeds.
                 Err(error) if self.action == OffsetsAction::Reset && error.is("GroupIdNotFoundException") => {}
                 Err(error) => {
                     let message = self.failure_message(&error);
@@ -111,7 +111,7 @@ fn in_kafkas_order<T>(offsets: BTreeMap<TopicPartition, T>) -> Vec<(TopicPartiti
     let ranks: BTreeMap<String, usize> = topics.into_iter().zip(0..).collect();
     let mut offsets = Vec::from_iter(offsets);
     offsets.sort_by_key(|(partition, _)| ranks[&partition.topic]);
-    order_by_hash(&mut offsets, |(it, _)| topic_partition_hash(&it.topic, it.partition), 16);
+    order_by_hash(&mut offsets, |(key, _)| topic_partition_hash(&key.topic, key.partition), 16);
     offsets
 }
 

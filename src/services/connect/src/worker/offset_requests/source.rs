@@ -76,11 +76,11 @@ impl SourceRequest {
                 let offsets = match &self.action {
                     OffsetsAction::Read => return Poll::Ready(Ok(OffsetsResponse::Offsets(stored.collect()))),
                     OffsetsAction::Alter(offsets) => offsets.clone(),
-                    OffsetsAction::Reset => stored.map(|it| ConnectorOffset { offset: Value::Null, ..it }).collect(),
+                    OffsetsAction::Reset => stored.map(|entry| ConnectorOffset { offset: Value::Null, ..entry }).collect(),
                 };
-                offsets.iter().flat_map(|it| [&it.partition, &it.offset]).try_for_each(check_format)?;
+                offsets.iter().flat_map(|entry| [&entry.partition, &entry.offset]).try_for_each(check_format)?;
                 self.plugin.check_offsets(&self.config, &offsets)?;
-                let offsets: Vec<_> = offsets.into_iter().map(|it| (it.partition, it.offset)).collect();
+                let offsets: Vec<_> = offsets.into_iter().map(|entry| (entry.partition, entry.offset)).collect();
                 *self.write.insert(store.write(tool, &self.name, &offsets))
             }
         };

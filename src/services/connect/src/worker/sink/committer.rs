@@ -76,7 +76,7 @@ impl Committer {
 
     /// The offsets of all partitions, or none if no partition has moved.
     fn uncommitted(&self) -> Offsets {
-        let has_moved = self.partitions.values().any(|it| it.current != it.committed.unwrap_or(it.initial));
+        let has_moved = self.partitions.values().any(|progress| progress.current != progress.committed.unwrap_or(progress.initial));
         let partitions = self.partitions.iter().filter(|_| has_moved);
         partitions.map(|(partition, progress)| (partition.clone(), OffsetAndMetadata::new(progress.current))).collect()
     }
@@ -113,8 +113,8 @@ impl Committer {
     pub fn completed(&mut self, env: &mut Env<'_, '_, '_>, offsets: &Offsets, error: Option<JavaError>) {
         self.completed_commits += 1;
         if let Some(error) = error {
-            let entry = |(partition, it): (_, &OffsetAndMetadata)| {
-                format!("{partition}=OffsetAndMetadata{{offset={}, leaderEpoch=null, metadata=''}}", it.offset)
+            let entry = |(partition, commit): (_, &OffsetAndMetadata)| {
+                format!("{partition}=OffsetAndMetadata{{offset={}, leaderEpoch=null, metadata=''}}", commit.offset)
             };
             let text = format!(
                 "{} Commit of offsets threw an unexpected exception for sequence number {}: {{{}}}",

@@ -1,7 +1,7 @@
 //! Consumes records and gives them to a sink (Kafka's `WorkerSinkTask`).
 //!
 //! The task works on the records of one poll at a time. Their offsets can be committed only when the sink has written them
-//! and the dead-letter topic has those that failed.
+//! and the sends to the dead-letter topic have completed.
 
 mod batch;
 mod committer;
@@ -164,8 +164,8 @@ impl Runtime for WorkerSinkTask {
         self.consumer.keep_alive(env.tool.cx);
         if self.mode != Mode::Leaving {
             self.mode = Mode::Draining;
-            let is_written = self.batch.as_ref().is_some_and(Batch::is_put);
-            if !is_written || self.advance_batch(env).is_err() || self.task.is_retrying() {
+            let is_put = self.batch.as_ref().is_some_and(Batch::is_put);
+            if !is_put || self.advance_batch(env).is_err() || self.task.is_retrying() {
                 self.abandon_batch(env);
             }
             if self.flush_dead_letters(env.tool).is_pending() || self.batch.is_some() {
@@ -205,7 +205,7 @@ impl Runtime for WorkerSinkTask {
     }
 
     fn clients(&self) -> Clients<'_> {
-        let dead_letters = self.dead_letters.as_ref().map(|it| Clients::writing(&it.producer, &it.topic.name));
+        let dead_letters = self.dead_letters.as_ref().map(|reporter| Clients::writing(&reporter.producer, &reporter.topic.name));
         Clients { consumer: Some(&self.consumer), ..dead_letters.unwrap_or_default() }
     }
 

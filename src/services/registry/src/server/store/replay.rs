@@ -1,6 +1,6 @@
 //! Applies the records of the topic to the store.
 //!
-//! The first record that gives out an ID or a version wins, and a later one that contradicts it is skipped. Every registry
+//! The first record that assigns an ID or a version wins, and a later one that contradicts it is skipped. Every registry
 //! on a topic therefore reaches the same state, even if two of them write at once.
 
 use super::{Key, SchemaSource, Store, StoredSchema, Value, Version};
@@ -61,7 +61,7 @@ impl Store {
         Ok(())
     }
 
-    /// Parses the schemas that waited for a version. Compaction can move a version behind those that reference it.
+    /// Parses the schemas that waited for a version. After compaction, a version can come after those that reference it.
     fn resolve_referrers(&mut self, subject: &str, number: i32) {
         let mut available = vec![(subject.to_owned(), number)];
         while let Some((subject, number)) = available.pop() {

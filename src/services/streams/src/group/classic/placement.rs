@@ -26,7 +26,7 @@ pub(super) struct Client {
 
 impl Client {
     fn tasks(&self, role: Role) -> impl Iterator<Item = TaskId> {
-        self.roles.iter().filter(move |(_, has)| **has == role).map(|(task, _)| *task)
+        self.roles.iter().filter(move |(_, assigned)| **assigned == role).map(|(task, _)| *task)
     }
 
     fn lag(&self, task: TaskId) -> i64 {

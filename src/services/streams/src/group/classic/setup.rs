@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 
 const RETRY_BACKOFF_MS: u64 = 100;
 
-/// The progress of those calls.
+/// The progress of the admin calls that precede an assignment.
 #[derive(Clone, Debug)]
 pub(super) struct TopicSetup {
     state: State,

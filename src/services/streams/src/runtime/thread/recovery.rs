@@ -14,7 +14,7 @@ use ottla_client::{JavaError, Level, TopicPartition};
 const LOGGER: &str = "org.apache.kafka.streams.processor.internals.StreamThread";
 const READER_LOGGER: &str = "org.apache.kafka.streams.processor.internals.StoreChangelogReader";
 
-/// What to do with stores that may hold uncommitted updates.
+/// Chooses whether to save or wipe stores that may hold uncommitted updates.
 fn after_dirty_close(env: &Env) -> LocalState {
     if env.config.is_exactly_once { LocalState::Wipe } else { LocalState::Save }
 }
