@@ -77,19 +77,19 @@ impl Broker {
     pub(crate) fn handle_alter_partition_response(
         &mut self,
         cx: &mut Context<'_>,
-        (topic_partition, proposed_at): (TopicIdPartition, i32),
+        (topic_partition, base_epoch): (TopicIdPartition, i32),
         response: &AlterPartitionResponse,
     ) {
         let rows = response.topics.iter().filter(|t| t.topic_id == topic_partition.0).flat_map(|t| &t.partitions);
         let row = rows.into_iter().find(|row| row.partition_index == topic_partition.1);
         let Some(row) = row.filter(|_| response.error_code == 0) else {
-            return self.schedule_isr_retry(cx.now(), topic_partition, proposed_at);
+            return self.schedule_isr_retry(cx.now(), topic_partition, base_epoch);
         };
         let now = cx.now();
         let Some(partition) = self.replicas.partitions.get_mut(&topic_partition) else { return };
         let name = partition.name();
         let Role::Leader(leader_state) = &mut partition.role else { return };
-        if leader_state.proposal.as_ref().is_none_or(|proposal| proposal.partition_epoch != proposed_at) {
+        if leader_state.proposal.as_ref().is_none_or(|proposal| proposal.partition_epoch != base_epoch) {
             // The metadata update arrived before the response.
             if row.error_code == 0 && row.partition_epoch == partition.state.partition_epoch {
                 server_log::isr_updated(cx, &self.config, partition);
@@ -125,7 +125,7 @@ impl Broker {
                 // The change may have been applied. Keep using the maximal ISR until the metadata arrives.
             }
             _ => {
-                self.isr_retries.insert((topic_partition, proposed_at), now.plus_millis(RETRY_MS));
+                self.isr_retries.insert((topic_partition, base_epoch), now.plus_millis(RETRY_MS));
             }
         }
         self.replicas.moved.insert(topic_partition);
@@ -133,17 +133,17 @@ impl Broker {
     }
 
     /// Schedules a retry after a timeout or inconclusive response, since the proposal may have been applied.
-    pub(crate) fn schedule_isr_retry(&mut self, now: Time, topic_partition: TopicIdPartition, proposed_at: i32) {
-        self.isr_retries.insert((topic_partition, proposed_at), now.plus_millis(RETRY_MS));
+    pub(crate) fn schedule_isr_retry(&mut self, now: Time, topic_partition: TopicIdPartition, base_epoch: i32) {
+        self.isr_retries.insert((topic_partition, base_epoch), now.plus_millis(RETRY_MS));
     }
 
     /// Resends proposals whose backoff has elapsed.
     pub(crate) fn retry_proposals(&mut self, now: Time) {
         let due: Vec<(TopicIdPartition, i32)> =
             self.isr_retries.iter().filter(|(_, at)| **at <= now).map(|(key, _)| *key).collect();
-        for (topic_partition, proposed_at) in due {
-            self.isr_retries.remove(&(topic_partition, proposed_at));
-            self.send_proposal(now, topic_partition, proposed_at);
+        for (topic_partition, base_epoch) in due {
+            self.isr_retries.remove(&(topic_partition, base_epoch));
+            self.send_proposal(now, topic_partition, base_epoch);
         }
     }
 }

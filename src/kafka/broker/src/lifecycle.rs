@@ -58,8 +58,8 @@ fn registration_timeout_ms(config: &BrokerConfig) -> u64 {
     }
     // The connection timeout defaults to the session timeout.
     let keys = ["zookeeper.connection.timeout.ms", "zookeeper.session.timeout.ms"];
-    let set = keys.iter().find_map(|key| config.settings.get(*key)?.trim().parse().ok());
-    set.unwrap_or(18_000)
+    let configured = keys.iter().find_map(|key| config.settings.get(*key)?.trim().parse().ok());
+    configured.unwrap_or(18_000)
 }
 
 impl Lifecycle {
@@ -246,9 +246,9 @@ impl Lifecycle {
             self.next = Some(cx.now().plus_millis(FAST_HEARTBEAT_MS));
             return response.should_shut_down;
         }
-        let was = self.state;
+        let previous_state = self.state;
         self.state = if response.is_fenced { BrokerStateName::Fenced } else { BrokerStateName::Running };
-        if was != self.state {
+        if previous_state != self.state {
             cx.note(Fact::Broker(if response.is_fenced { BrokerFact::Fenced } else { BrokerFact::Unfenced }));
         }
         let pause = if response.is_fenced { FAST_HEARTBEAT_MS } else { self.interval_ms };

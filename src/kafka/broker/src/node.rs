@@ -407,8 +407,8 @@ impl Broker {
                     self.shut_down(cx);
                 }
             }
-            (Purpose::AlterPartition(topic_partition, at), ResponseKind::AlterPartition(r)) => {
-                self.handle_alter_partition_response(cx, (topic_partition, at), &r);
+            (Purpose::AlterPartition(topic_partition, epoch), ResponseKind::AlterPartition(r)) => {
+                self.handle_alter_partition_response(cx, (topic_partition, epoch), &r);
             }
             (Purpose::ProducerIds, ResponseKind::AllocateProducerIds(r)) => self.handle_producer_id_block(&r),
             (Purpose::Forward(id, key, version), ResponseKind::Envelope(r)) => {
@@ -430,7 +430,7 @@ impl Broker {
                 server_log::controller_timed_out(cx, self.config.node_id, purpose == Purpose::Heartbeat);
                 self.lifecycle.handle_timeout(now);
             }
-            Purpose::AlterPartition(topic_partition, at) => self.schedule_isr_retry(now, topic_partition, at),
+            Purpose::AlterPartition(topic_partition, epoch) => self.schedule_isr_retry(now, topic_partition, epoch),
             Purpose::ProducerIds | Purpose::Directories => {}
             Purpose::Forward(id, key, _) => self.forward_timed_out(cx, id, key),
             Purpose::AutoCreate | Purpose::InternalTopics { .. } => self.creating.clear(),

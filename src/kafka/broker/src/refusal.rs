@@ -1,4 +1,4 @@
-//! The error type of coordinators and share partitions.
+//! The error type of the group and share coordinators, share partitions and configuration changes.
 
 use ottla_wire::{ErrorCode, StrBytes, str_bytes};
 

@@ -152,7 +152,7 @@ pub struct GroupView {
     pub kind: GroupKind,
     /// The name of the group's state, such as `Stable`.
     pub state: String,
-    /// The generation of a classic group, or the group epoch of a consumer or share group.
+    /// The generation of a classic group, or the group epoch of a consumer, share or streams group.
     pub generation: i32,
     /// The group epoch for which the target assignment was computed, or `None` for a classic group.
     pub assignment_epoch: Option<i32>,

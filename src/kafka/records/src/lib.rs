@@ -2,7 +2,6 @@
 //! over bytes.
 //!
 //! The log stores batches, the broker validates them and assigns offsets, clients build and decode them, and tools print them.
-//! This crate depends on no other Ottla crate.
 //!
 //! The decoders never panic on untrusted input, and check lengths before allocating. The encoders produce the same bytes on
 //! every platform.

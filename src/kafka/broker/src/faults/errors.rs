@@ -19,10 +19,10 @@ pub(super) enum Injection {
 
 pub(super) fn injection(api: ApiKey, error: ErrorCode) -> Option<Injection> {
     use {ApiKey as A, ErrorCode as E};
-    let is_of_member = matches!(api, A::OffsetCommit | A::Heartbeat | A::SyncGroup | A::ConsumerGroupHeartbeat);
-    let is_of_group =
-        is_of_member || matches!(api, A::JoinGroup | A::LeaveGroup | A::TxnOffsetCommit | A::ShareGroupHeartbeat);
-    let is_of_transaction = matches!(api, A::InitProducerId | A::AddOffsetsToTxn | A::TxnOffsetCommit | A::EndTxn);
+    let is_member_api = matches!(api, A::OffsetCommit | A::Heartbeat | A::SyncGroup | A::ConsumerGroupHeartbeat);
+    let is_group_api =
+        is_member_api || matches!(api, A::JoinGroup | A::LeaveGroup | A::TxnOffsetCommit | A::ShareGroupHeartbeat);
+    let is_transaction_api = matches!(api, A::InitProducerId | A::AddOffsetsToTxn | A::TxnOffsetCommit | A::EndTxn);
     Some(match (api, error) {
         (A::Produce, E::NotEnoughReplicasAfterAppend | E::RequestTimedOut) => Injection::ReplaceResult,
         (
@@ -39,16 +39,16 @@ pub(super) fn injection(api: ApiKey, error: ErrorCode) -> Option<Injection> {
         (A::Fetch, E::NotLeaderOrFollower | E::UnknownTopicOrPartition | E::TopicAuthorizationFailed)
         | (A::FindCoordinator, E::CoordinatorNotAvailable) => Injection::ReplaceResult,
         (A::Heartbeat, E::RebalanceInProgress) => Injection::Rebalance,
-        (_, E::UnknownMemberId) if is_of_member => Injection::RemoveMember,
+        (_, E::UnknownMemberId) if is_member_api => Injection::RemoveMember,
         // A loading coordinator answers these two with another code.
         (A::Heartbeat | A::SyncGroup, E::CoordinatorLoadInProgress) => return None,
         (_, E::NotCoordinator | E::CoordinatorNotAvailable | E::CoordinatorLoadInProgress)
-            if is_of_group || is_of_transaction =>
+            if is_group_api || is_transaction_api =>
         {
             Injection::Refuse
         }
-        (_, E::GroupAuthorizationFailed) if is_of_group => Injection::Refuse,
-        (_, E::TransactionalIdAuthorizationFailed) if is_of_transaction => Injection::Refuse,
+        (_, E::GroupAuthorizationFailed) if is_group_api => Injection::Refuse,
+        (_, E::TransactionalIdAuthorizationFailed) if is_transaction_api => Injection::Refuse,
         _ => return None,
     })
 }

@@ -135,7 +135,7 @@ impl Topics<'_> {
                 let topics = r.responses.iter().filter(|topic| self.has(&topic.topic, topic.topic_id));
                 topics
                     .flat_map(|topic| &topic.partitions)
-                    .any(|row| row.records.as_ref().is_some_and(|it| !it.is_empty()))
+                    .any(|row| row.records.as_ref().is_some_and(|records| !records.is_empty()))
             }
             _ => true,
         }

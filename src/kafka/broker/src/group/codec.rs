@@ -15,7 +15,7 @@ pub(crate) enum RecordError {
     /// A string is not UTF-8, or a non-nullable string is null.
     #[error("a field holds no text")]
     BadText,
-    /// An invalid length.
+    /// An invalid length, varint or state ID.
     #[error("a field has a wrong length")]
     BadLength,
     /// A key of a type that this coordinator does not know.

@@ -88,9 +88,9 @@ impl Shard {
                 update.finish()
             }
             Group::Share(group) => {
-                let mut step = ShareGroupUpdate::for_group(env, group);
-                step.on_timeout(member);
-                return Some(step.finish());
+                let mut update = ShareGroupUpdate::for_group(env, group);
+                update.on_timeout(member);
+                return Some(update.finish());
             }
             Group::Classic(_) => return None,
         };

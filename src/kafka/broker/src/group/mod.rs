@@ -174,7 +174,7 @@ impl GroupCoordinator {
     pub(crate) fn committed_offsets(&self) -> impl Iterator<Item = (&str, &(String, i32), i64)> {
         let groups = self.shards.values().flat_map(|shard| shard.offsets.groups());
         groups.flat_map(|(id, offsets)| {
-            offsets.iter().map(|(topic_partition, at)| (id.as_str(), topic_partition, at.offset))
+            offsets.iter().map(|(topic_partition, committed)| (id.as_str(), topic_partition, committed.offset))
         })
     }
 

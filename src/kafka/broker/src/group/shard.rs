@@ -73,9 +73,9 @@ impl Shard {
                     update.finish().1.into_iter().for_each(|change| self.timers.apply(id, change, env.clock.now));
                 }
                 Group::Consumer(group) => {
-                    let mut step = GroupUpdate::for_group(env, group);
-                    step.start_timers();
-                    step.finish().1.into_iter().for_each(|change| self.timers.apply(id, change, env.clock.now));
+                    let mut update = GroupUpdate::for_group(env, group);
+                    update.start_timers();
+                    update.finish().1.into_iter().for_each(|change| self.timers.apply(id, change, env.clock.now));
                 }
             }
         }

@@ -55,14 +55,14 @@ pub(crate) struct Timers {
 
 impl Timers {
     pub(crate) fn apply(&mut self, group: &str, change: TimerChange, now: Time) {
-        let key = |member: String, due: TimerKind| (group.to_owned(), member, due.kind());
+        let key = |member: String, timer: TimerKind| (group.to_owned(), member, timer.kind());
         let at = |ms: i32| now.plus_millis(ms.max(0) as u64);
         match change {
-            TimerChange::Start(member, due, ms) => drop(self.deadlines.insert(key(member, due), (at(ms), due))),
-            TimerChange::StartIfNone(member, due, ms) => {
-                self.deadlines.entry(key(member, due)).or_insert((at(ms), due));
+            TimerChange::Start(member, timer, ms) => drop(self.deadlines.insert(key(member, timer), (at(ms), timer))),
+            TimerChange::StartIfNone(member, timer, ms) => {
+                self.deadlines.entry(key(member, timer)).or_insert((at(ms), timer));
             }
-            TimerChange::Cancel(member, due) => drop(self.deadlines.remove(&key(member, due))),
+            TimerChange::Cancel(member, timer) => drop(self.deadlines.remove(&key(member, timer))),
             TimerChange::CancelAll(member) => {
                 self.deadlines.retain(|(group_id, id, _), _| group_id != group || *id != member)
             }
@@ -77,9 +77,9 @@ impl Timers {
     /// handling one may cancel others.
     pub(crate) fn take_due(&mut self, now: Time) -> Option<(String, String, TimerKind)> {
         let (key, _) = self.deadlines.iter().filter(|(_, (at, _))| *at <= now).min_by_key(|(_, (at, _))| *at)?;
-        let ((group, member, kind), (_, due)) = (key.clone(), self.deadlines[key]);
+        let ((group, member, kind), (_, timer)) = (key.clone(), self.deadlines[key]);
         self.deadlines.remove(&(group.clone(), member.clone(), kind));
-        Some((group, member, due))
+        Some((group, member, timer))
     }
 
     /// Whether a timer that belongs to the group is running.

@@ -59,8 +59,8 @@ impl<'a, G: RecordedGroup> Update<'a, G> {
         self.out.log.push(format!("[GroupId {}] {message}", self.group.id()));
     }
 
-    pub(super) fn start(&mut self, member: &str, due: TimerKind, after_ms: i32) {
-        self.timers.push(TimerChange::Start(member.to_owned(), due, after_ms));
+    pub(super) fn start(&mut self, member: &str, timer: TimerKind, after_ms: i32) {
+        self.timers.push(TimerChange::Start(member.to_owned(), timer, after_ms));
     }
 
     pub(super) fn unknown_member(&self, id: &str) -> RequestError {

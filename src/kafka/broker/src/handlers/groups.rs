@@ -30,7 +30,7 @@ use std::collections::BTreeSet;
 pub(crate) const OFFSETS_TOPIC: &str = "__consumer_offsets";
 /// The FindCoordinator key type for share coordinators (`CoordinatorType.SHARE`).
 pub(crate) const SHARE_KEY_TYPE: i8 = 2;
-/// The replication timeout for a response that `apply_decision` does not hold back itself.
+/// How long a response waits for the high watermark. `apply_decision` uses `offsets.commit.timeout.ms` instead.
 const COMMIT_TIMEOUT_MS: u64 = 5000;
 
 /// Responses that are waiting for records to be committed.

@@ -29,9 +29,9 @@ impl Broker {
         id: RequestId,
         request: &AlterReplicaLogDirsRequest,
     ) {
-        let own = self.log_dir();
-        let moved = |dir: &str, topic: &str, index: i32| match self.replicas.by_name(&self.image, topic, index) {
-            _ if dir != own => ErrorCode::LogDirNotFound,
+        let log_dir = self.log_dir();
+        let move_error = |dir: &str, topic: &str, index: i32| match self.replicas.by_name(&self.image, topic, index) {
+            _ if dir != log_dir => ErrorCode::LogDirNotFound,
             Some(_) => ErrorCode::None,
             None if self.image.partition(topic, index).is_some() => ErrorCode::ReplicaNotAvailable,
             None => ErrorCode::UnknownTopicOrPartition,
@@ -40,7 +40,7 @@ impl Broker {
         for (dir, topic) in request.dirs.iter().flat_map(|dir| dir.topics.iter().map(|topic| (&dir.path, topic))) {
             let row = |index: &i32| {
                 let row = AlterReplicaLogDirPartitionResult::default().with_partition_index(*index);
-                row.with_error_code(moved(dir, &topic.name, *index).code())
+                row.with_error_code(move_error(dir, &topic.name, *index).code())
             };
             let result = AlterReplicaLogDirTopicResult::default().with_topic_name(topic.name.clone());
             results.push(result.with_partitions(topic.partitions.iter().map(row).collect()));

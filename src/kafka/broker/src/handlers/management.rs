@@ -32,7 +32,7 @@ impl Broker {
         image: &MetadataImage,
         request: &DescribeClientQuotasRequest,
     ) {
-        if let Err((error, text)) = check(&request.components) {
+        if let Err((error, text)) = check_quota_filter(&request.components) {
             let response = DescribeClientQuotasResponse::default().with_error_code(error.code()).with_entries(None);
             return self.respond(cx, id, response.with_error_message(Some(str_bytes(&text))).into());
         }
@@ -138,7 +138,7 @@ impl Broker {
 }
 
 /// Validates a quota filter (`ClientQuotasImage.describe`).
-fn check(components: &[ComponentData]) -> Result<(), (ErrorCode, String)> {
+fn check_quota_filter(components: &[ComponentData]) -> Result<(), (ErrorCode, String)> {
     let invalid = |text: &str| Err((ErrorCode::InvalidRequest, text.to_owned()));
     for (at, component) in components.iter().enumerate() {
         let entity_type = component.entity_type.as_str();

@@ -209,13 +209,13 @@ impl Broker {
                 error_response(ErrorCode::PolicyViolation).with_error_message(Some(str_bytes(message))),
             ));
         }
-        let at = (partition.state.leader_epoch, cx.wall_ms());
+        let epoch_and_time = (partition.state.leader_epoch, cx.wall_ms());
         let verification = match self.config.verifies_transactions() {
             true => Verification::Needed(guard),
             false => Verification::Off,
         };
         let info =
-            partition.log.append_within(cx.disk(), records.clone(), at, (AppendOrigin::Client, verification), limits);
+            partition.log.append_within(cx.disk(), records.clone(), epoch_and_time, (AppendOrigin::Client, verification), limits);
         let info = match info {
             Ok(info) => info,
             Err(error) => {

@@ -18,7 +18,7 @@ pub(crate) struct LogTasks {
     next_cleaning: Option<Time>,
     /// The value of `log.cleaner.backoff.ms` when the cleaner was scheduled.
     backoff_ms: u64,
-    /// Logs that could not be cleaned, because they are damaged (`maintainUncleanablePartitions`).
+    /// Logs that could not be cleaned, because of an error other than a disk error (`maintainUncleanablePartitions`).
     uncleanable: BTreeSet<TopicIdPartition>,
     /// Files to delete, by the time at which their `file.delete.delay.ms` ends.
     files_to_delete: BTreeMap<Time, Vec<String>>,

@@ -38,8 +38,8 @@ impl ReplicaManager {
             self.meters.record_append(cx.now(), topic_partition.0, bytes, Err(ErrorCode::NotEnoughReplicas));
             return Err(ErrorCode::NotEnoughReplicas);
         }
-        let at = (partition.state.leader_epoch, wall_ms);
-        let result = partition.log.append_verified(cx.disk(), batch, at, origin, verification);
+        let epoch_and_time = (partition.state.leader_epoch, wall_ms);
+        let result = partition.log.append_verified(cx.disk(), batch, epoch_and_time, origin, verification);
         let records = result.as_ref().map(|info| info.last_offset + 1 - info.first_offset);
         self.meters.record_append(cx.now(), topic_partition.0, bytes, records.map_err(LogError::error_code));
         let info = match result {

@@ -94,12 +94,12 @@ mod tests {
             ("caught up and then nothing new", &[(100, 7, 7), (600, 7, 7)], 600),
             ("truncated after an unclean election", &[(100, 7, 7), (200, 2, 7)], 100),
         ];
-        for (fact, fetches, expected) in table {
+        for (case, fetches, expected) in table {
             let mut state = FollowerState::new(Time::ZERO);
             for (at, offset, leader_end) in fetches {
                 state.fetched(fetch(*offset), *leader_end, Time::from_millis(*at));
             }
-            assert_eq!(state.last_caught_up, Time::from_millis(expected), "{fact}");
+            assert_eq!(state.last_caught_up, Time::from_millis(expected), "{case}");
         }
     }
 
@@ -107,12 +107,12 @@ mod tests {
     fn idle_partition_counts_as_continuously_fetched() {
         let at = Time::from_millis;
         let fetch = FollowerFetch { offset: 7, log_start_offset: 0, broker_epoch: 5 };
-        let mut awake = FollowerState::new(Time::ZERO);
-        awake.fetched(fetch, 7, at(100));
-        let mut idle = awake.clone();
-        (2..9).for_each(|n| awake.fetched(fetch, 7, at(100 * n)));
+        let mut active = FollowerState::new(Time::ZERO);
+        active.fetched(fetch, 7, at(100));
+        let mut idle = active.clone();
+        (2..9).for_each(|n| active.fetched(fetch, 7, at(100 * n)));
         idle.record_idle_fetches(at(800));
-        assert_eq!(awake, idle);
+        assert_eq!(active, idle);
     }
 
     #[test]

@@ -40,6 +40,7 @@ pub(crate) struct ReplicaManager {
     checkpoints: Checkpoints,
     /// Files of deleted logs that are awaiting removal.
     pub(crate) files_to_delete: Vec<String>,
+    /// Whether the previous shutdown was clean.
     clean: bool,
     /// Partitions that changed since delayed requests were last checked.
     pub(crate) moved: OrderedSet<TopicIdPartition>,

@@ -168,11 +168,11 @@ mod tests {
     #[test]
     fn window_length_follows_the_configuration() {
         let (num, size) = ("replication.quota.window.num", "replication.quota.window.size.seconds");
-        for (name, value, remembered_ms) in [(num, "11", 11_000), (num, "5", 5000), (size, "2", 22_000)] {
+        for (name, value, window_ms) in [(num, "11", 11_000), (num, "5", 5000), (size, "2", 22_000)] {
             let mut window = Window::new(&BTreeMap::from([(name.to_owned(), value.to_owned())]));
             window.record(1_000_000, Time::ZERO);
             let exceeds = |ms: &u64| window.exceeds(10, Time::from_millis(*ms));
-            assert_eq!((0..30_000).step_by(100).find(|ms| !exceeds(ms)), Some(remembered_ms), "{name}={value}");
+            assert_eq!((0..30_000).step_by(100).find(|ms| !exceeds(ms)), Some(window_ms), "{name}={value}");
         }
     }
 
@@ -186,8 +186,8 @@ mod tests {
         let allowed_again = (0..30_000).step_by(100).find(|ms| !window.exceeds(100_000, at(500 + ms)));
         assert_eq!(allowed_again, Some(10_000));
         // At a lower limit, throttling ends only when the sample expires.
-        let forgotten = (0..30_000).step_by(100).find(|ms| !window.exceeds(10, at(500 + ms)));
-        assert_eq!(forgotten, Some(11_000));
+        let expired_at = (0..30_000).step_by(100).find(|ms| !window.exceeds(10, at(500 + ms)));
+        assert_eq!(expired_at, Some(11_000));
         // Traffic exactly at the limit is allowed.
         let mut window = Window::new(&BTreeMap::new());
         for second in 0..60 {

@@ -80,7 +80,7 @@ impl ShareCoordinator {
             return Err(RequestError::new(ErrorCode::InvalidRequest, "The partition id cannot be a negative number."));
         }
         let stored = shard.states.get(key);
-        check(stored.map(|stored| &stored.snapshot.state), op)?;
+        check_op(stored.map(|stored| &stored.snapshot.state), op)?;
         if !exists {
             return Err(ErrorCode::UnknownTopicOrPartition.into());
         }
@@ -200,7 +200,7 @@ impl ShareCoordinator {
 }
 
 /// Rejects stale leader and state epochs, and reads or writes of uninitialized share partitions.
-fn check(known: Option<&ShareState>, op: &StateOp) -> Result<(), RequestError> {
+fn check_op(known: Option<&ShareState>, op: &StateOp) -> Result<(), RequestError> {
     let unknown = |verb: &str| {
         let message = format!("{verb} operation on uninitialized share partition not allowed.");
         Err(RequestError::new(ErrorCode::InvalidRequest, message))

@@ -55,7 +55,7 @@ pub(crate) struct StateBatch {
     pub(crate) deliveries: i16,
 }
 
-/// An unknown start offset or delivery complete count.
+/// An unknown start offset.
 pub(crate) const UNKNOWN: i64 = -1;
 
 /// A share partition's state.

@@ -45,11 +45,11 @@ impl TransactionCoordinator {
         if current.state.is_prepared() {
             return Err(ErrorCode::ConcurrentTransactions);
         }
-        let validation = |at: &TopicPartition| match current.partitions.contains(at) {
+        let validation = |tp: &TopicPartition| match current.partitions.contains(tp) {
             true => ErrorCode::None,
             false => ErrorCode::TransactionAbortable,
         };
-        Ok(partitions.iter().map(|at| (at.clone(), validation(at))).collect())
+        Ok(partitions.iter().map(|tp| (tp.clone(), validation(tp))).collect())
     }
 }
 

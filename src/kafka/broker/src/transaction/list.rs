@@ -51,7 +51,7 @@ impl TransactionCoordinator {
         let transaction = found.ok_or(ErrorCode::TransactionalIdNotFound)?;
         let mut described = transaction.current.clone();
         if described.state.is_prepared() {
-            described.partitions.retain(|at| transaction.missing_markers.contains_key(at));
+            described.partitions.retain(|tp| transaction.missing_markers.contains_key(tp));
         }
         Ok(described)
     }

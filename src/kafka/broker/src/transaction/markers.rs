@@ -80,16 +80,16 @@ impl TransactionCoordinator {
             };
             let mut leaderless = false;
             let mut by_leader: OrderedMap<i32, Vec<TopicPartition>> = OrderedMap::new();
-            transaction.missing_markers.retain(|at, is_sent| {
+            transaction.missing_markers.retain(|tp, is_sent| {
                 if *is_sent {
                     return true;
                 }
-                match destination(at) {
+                match destination(tp) {
                     MarkerDestination::Deleted => return false,
                     MarkerDestination::NoLeader => leaderless = true,
                     MarkerDestination::Leader(broker) => {
                         *is_sent = true;
-                        by_leader.entry(broker).or_default().push(at.clone());
+                        by_leader.entry(broker).or_default().push(tp.clone());
                     }
                 }
                 true
@@ -135,12 +135,12 @@ impl TransactionCoordinator {
             return;
         };
         let mut needs_retry = false;
-        for at in &pending_markers.topic_partitions {
-            match result(at) {
-                MarkerResult::Done => drop(transaction.missing_markers.remove(at)),
+        for tp in &pending_markers.topic_partitions {
+            match result(tp) {
+                MarkerResult::Done => drop(transaction.missing_markers.remove(tp)),
                 MarkerResult::Retry => {
                     needs_retry = true;
-                    transaction.missing_markers.entry(at.clone()).and_modify(|is_sent| *is_sent = false);
+                    transaction.missing_markers.entry(tp.clone()).and_modify(|is_sent| *is_sent = false);
                 }
             }
         }

@@ -220,7 +220,7 @@ impl TransactionCoordinator {
         if transaction.current.state.is_prepared() {
             let max = if mutation::is(Mutation::OneMarker) { 1 } else { usize::MAX };
             let partitions = transaction.current.partitions.iter().take(max);
-            transaction.missing_markers = partitions.map(|at| (at.clone(), false)).collect();
+            transaction.missing_markers = partitions.map(|tp| (tp.clone(), false)).collect();
             self.due.insert((partition, id.to_owned()));
         }
         self.schedule_timers(now);

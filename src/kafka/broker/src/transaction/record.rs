@@ -40,7 +40,7 @@ fn value(state: &Metadata, flexible: bool) -> Bytes {
     out.put_i32(state.timeout_ms);
     out.put_i8(state.state as i8);
     let mut topics: OrderedMap<&str, Vec<i32>> = OrderedMap::new();
-    state.partitions.iter().for_each(|at| topics.entry(&at.topic).or_default().push(at.partition));
+    state.partitions.iter().for_each(|tp| topics.entry(&tp.topic).or_default().push(tp.partition));
     let is_null = state.state == TransactionState::Empty;
     match (flexible, is_null) {
         (true, true) => put_varint(&mut out, 0),
@@ -112,20 +112,20 @@ fn read_value(value: &Bytes) -> Result<Metadata, RecordError> {
     let state = *TransactionState::ALL.get(state).ok_or(RecordError::BadLength)?;
     let partitions = read_partitions(from, flexible)?;
     let (last_update_ms, start_ms) = (get_i64(from)?, get_i64(from)?);
-    let mut read =
+    let mut metadata =
         Metadata { producer, timeout_ms, state, partitions, start_ms, ..Metadata::new(-1, 0, last_update_ms) };
     let tags = if flexible { get_varint(from)? } else { 0 };
     for _ in 0..tags {
         let (tag, length) = (get_varint(from)?, get_varint(from)?);
         let mut field = take(from, length as usize)?;
         match tag {
-            PREVIOUS_PRODUCER_ID => read.previous_producer_id = get_i64(&mut field)?,
-            NEXT_PRODUCER_ID => read.next_producer_id = get_i64(&mut field)?,
-            CLIENT_VERSION => read.client_version = TransactionVersion::from_level(get_i16(&mut field)?),
+            PREVIOUS_PRODUCER_ID => metadata.previous_producer_id = get_i64(&mut field)?,
+            NEXT_PRODUCER_ID => metadata.next_producer_id = get_i64(&mut field)?,
+            CLIENT_VERSION => metadata.client_version = TransactionVersion::from_level(get_i16(&mut field)?),
             _ => {}
         }
     }
-    Ok(read)
+    Ok(metadata)
 }
 
 fn read_partitions(from: &mut Bytes, flexible: bool) -> Result<BTreeSet<TopicPartition>, RecordError> {

@@ -61,11 +61,11 @@ impl Broker {
         if matches!(body, RequestKind::CreateAcls(_) | RequestKind::DeleteAcls(_)) {
             return acls::handle_request(self, cx, id, &body);
         }
-        let is_settings = matches!(
+        let changes_configs = matches!(
             body,
             RequestKind::IncrementalAlterConfigs(_) | RequestKind::AlterConfigs(_) | RequestKind::AlterClientQuotas(_)
         );
-        if is_settings {
+        if changes_configs {
             return self.start_config_read(cx, id, body);
         }
         if !self.is_controller() {
@@ -127,11 +127,11 @@ impl Broker {
         };
         let default_factor = self.config.int("default.replication.factor");
         error_messages::rewrite(self.config.version, image, default_factor, &body, &mut response);
-        let is_topics = matches!(
+        let changes_topics = matches!(
             body,
             RequestKind::CreateTopics(_) | RequestKind::DeleteTopics(_) | RequestKind::CreatePartitions(_)
         );
-        let writes = match is_topics {
+        let writes = match changes_topics {
             true => admin_writes(image, &records),
             false => config_writes(image, &records, &altered_entities(&body, &response)),
         };
@@ -243,7 +243,7 @@ impl Broker {
     pub(super) fn poll_admin_tasks(&mut self, cx: &mut Context<'_>) {
         let Some(zk_broker) = self.observer.zookeeper_mut() else { return };
         let (image, now) = (&self.image, cx.now());
-        let is_present = |(name, partitions): &(String, usize)| match image.topic(name) {
+        let is_applied = |(name, partitions): &(String, usize)| match image.topic(name) {
             None => *partitions == 0,
             Some(topic) => {
                 let led = topic.partitions.values().filter(|state| state.has_leader()).count();
@@ -252,7 +252,7 @@ impl Broker {
         };
         let is_done = |task: &Task| {
             let is_written =
-                task.pending_ops == 0 && (task.task_error.is_some() || task.awaited.iter().all(is_present));
+                task.pending_ops == 0 && (task.task_error.is_some() || task.awaited.iter().all(is_applied));
             is_written || task.deadline <= now
         };
         let done: Vec<u64> =
@@ -262,7 +262,7 @@ impl Broker {
             .into_iter()
             .map(|task| {
                 let timed_out =
-                    task.pending_ops > 0 || (task.task_error.is_none() && !task.awaited.iter().all(is_present));
+                    task.pending_ops > 0 || (task.task_error.is_none() && !task.awaited.iter().all(is_applied));
                 (task, timed_out)
             })
             .collect();

@@ -557,10 +557,10 @@ impl Broker {
             zk_controller.known_brokers = controller.image().to_records();
             zk_controller.known_brokers.retain(|record| matches!(record, MetadataRecord::RegisterBroker(_)));
         }
-        let first = zk_controller.cache.begin();
+        let reads = zk_controller.cache.begin();
         self.zk_broker().into_iter().for_each(|zk_broker| {
             zk_broker.drop_controller_requests();
-            zk_broker.send_all(&PendingRequest::CacheRead, first.clone());
+            zk_broker.send_all(&PendingRequest::CacheRead, reads.clone());
         });
         if let Some((requester, _)) = step.reply {
             self.reject_request(cx, requester, ErrorCode::RequestTimedOut);
@@ -618,8 +618,8 @@ impl Broker {
                 let response = to_controller::to_alter_isr_response(image, &response);
                 self.respond_to_broker(cx, to, &zk::Response::AlterIsr(response));
             }
-            (Requester::Own(ControllerCall::Isr(topic_partition, at)), ResponseKind::AlterPartition(response)) => {
-                self.handle_alter_partition_response(cx, (topic_partition, at), &response);
+            (Requester::Own(ControllerCall::Isr(topic_partition, epoch)), ResponseKind::AlterPartition(response)) => {
+                self.handle_alter_partition_response(cx, (topic_partition, epoch), &response);
             }
             _ => {}
         }
@@ -629,8 +629,8 @@ impl Broker {
     pub(super) fn reject_request(&mut self, cx: &mut Context<'_>, requester: Requester, error: ErrorCode) {
         match requester {
             Requester::Client(id) => self.respond_with_error(cx, id, error),
-            Requester::Own(ControllerCall::Isr(topic_partition, at)) => {
-                self.schedule_isr_retry(cx.now(), topic_partition, at)
+            Requester::Own(ControllerCall::Isr(topic_partition, epoch)) => {
+                self.schedule_isr_retry(cx.now(), topic_partition, epoch)
             }
             Requester::Own(ControllerCall::Shutdown) => {}
             Requester::Broker(to) if to.1 => {

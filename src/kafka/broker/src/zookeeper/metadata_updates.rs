@@ -51,8 +51,8 @@ impl ZkBroker {
     /// Reissues the pending config reads on a new session, because later updates are waiting behind them.
     pub(super) fn retry_config_reads(&mut self) {
         let mut updates = std::mem::take(&mut self.updates);
-        for updates in &mut updates {
-            if let MetadataChange::Settings { entity, request_id, read: None } = updates
+        for update in &mut updates {
+            if let MetadataChange::Settings { entity, request_id, read: None } = update
                 && let Some(path) = entity.path()
             {
                 *request_id = self.send(PendingRequest::Config, Request::get(format!("/config/{path}"), false));
@@ -63,8 +63,8 @@ impl ZkBroker {
 
     /// Updates the id of a request that was retried.
     pub(super) fn replace_request_id(&mut self, old_id: RequestId, new_id: RequestId) {
-        for updates in &mut self.updates {
-            if let MetadataChange::Settings { request_id, .. } = updates
+        for update in &mut self.updates {
+            if let MetadataChange::Settings { request_id, .. } = update
                 && *request_id == old_id
             {
                 *request_id = new_id;
@@ -112,8 +112,8 @@ impl ZkBroker {
                     Ok(Answer::Data { data, .. }) => Some(data.unwrap_or_default()),
                     _ => None,
                 };
-                for updates in &mut self.updates {
-                    if let MetadataChange::Settings { request_id, read, .. } = updates
+                for update in &mut self.updates {
+                    if let MetadataChange::Settings { request_id, read, .. } = update
                         && *request_id == id
                     {
                         *read = Some(data.clone());
@@ -126,11 +126,11 @@ impl ZkBroker {
 
     /// Takes the next update, unless its read is still pending.
     fn next_update(&mut self) -> Option<MetadataChange> {
-        self.updates.pop_front_if(|updates| !matches!(updates, MetadataChange::Settings { read: None, .. }))
+        self.updates.pop_front_if(|update| !matches!(update, MetadataChange::Settings { read: None, .. }))
     }
 
     /// Rejects a stale controller epoch or broker epoch. Otherwise, records the request's controller epoch as the latest.
-    fn check(&mut self, controller_epoch: i32, broker_epoch: i64) -> ErrorCode {
+    fn check_epochs(&mut self, controller_epoch: i32, broker_epoch: i64) -> ErrorCode {
         if controller_epoch < self.controller_epoch {
             return ErrorCode::StaleControllerEpoch;
         }
@@ -148,9 +148,9 @@ impl Broker {
     pub(crate) fn apply_controller_updates(&mut self, cx: &mut Context<'_>) -> bool {
         let mut changed_any = false;
         while let MetadataSource::ZooKeeper(zk_broker) = &mut self.observer
-            && let Some(updates) = zk_broker.next_update()
+            && let Some(update) = zk_broker.next_update()
         {
-            let records = match &updates {
+            let records = match &update {
                 MetadataChange::Leaders(request) => leader_and_isr_records(&self.image, request),
                 MetadataChange::Metadata(request) => update_metadata_records(&self.image, request),
                 MetadataChange::Settings { entity, read, .. } => {
@@ -162,7 +162,7 @@ impl Broker {
                     records
                 }
             };
-            zk_broker.has_metadata |= !matches!(updates, MetadataChange::Settings { .. });
+            zk_broker.has_metadata |= !matches!(update, MetadataChange::Settings { .. });
             zk_broker.unapplied = records;
             changed_any |= self.apply_metadata(cx);
         }
@@ -221,7 +221,7 @@ impl Broker {
     fn leader_and_isr(&mut self, request: LeaderAndIsrRequest) -> LeaderAndIsrResponse {
         let image = self.image.clone();
         let Some(zk_broker) = self.zk_broker() else { return LeaderAndIsrResponse::default() };
-        let error = zk_broker.check(request.controller_epoch, request.broker_epoch);
+        let error = zk_broker.check_epochs(request.controller_epoch, request.broker_epoch);
         if error != ErrorCode::None {
             return LeaderAndIsrResponse { error_code: error.code(), topics: Vec::new() };
         }
@@ -240,7 +240,7 @@ impl Broker {
     fn update_metadata(&mut self, request: UpdateMetadataRequest) -> UpdateMetadataResponse {
         let image = self.image.clone();
         let Some(zk_broker) = self.zk_broker() else { return UpdateMetadataResponse::default() };
-        let error = zk_broker.check(request.controller_epoch, request.broker_epoch);
+        let error = zk_broker.check_epochs(request.controller_epoch, request.broker_epoch);
         if error == ErrorCode::None {
             for topic in request.topics.iter().filter(|topic| image.topic_by_id(topic.id).is_none()) {
                 zk_broker.read_configs(Entity::topic(&topic.name));
@@ -255,16 +255,16 @@ impl Broker {
     /// stops fetching before a shutdown.
     fn stop_replica(&mut self, request: &StopReplicaRequest) -> StopReplicaResponse {
         let Some(zk_broker) = self.zk_broker() else { return StopReplicaResponse::default() };
-        let error = zk_broker.check(request.controller_epoch, request.broker_epoch);
+        let error = zk_broker.check_epochs(request.controller_epoch, request.broker_epoch);
         let stops = request.topics.iter().flat_map(|topic| &topic.partitions).any(|partition| !partition.delete);
         zk_broker.controller_client.has_stopped_fetching |= error == ErrorCode::None && stops;
         let partitions = request.topics.iter().flat_map(|topic| {
-            let entity = |partition: &zk::StopReplicaPartition| StopReplicaError {
+            let row = |partition: &zk::StopReplicaPartition| StopReplicaError {
                 topic: topic.name.clone(),
                 index: partition.index,
                 error_code: 0,
             };
-            topic.partitions.iter().map(entity)
+            topic.partitions.iter().map(row)
         });
         let partitions = if error == ErrorCode::None { partitions.collect() } else { Vec::new() };
         StopReplicaResponse { error_code: error.code(), partitions }

@@ -178,9 +178,9 @@ impl Broker {
         let feature = Some(Bytes::from(feature_json(zk.version)));
         zk.send(PendingRequest::Ignored, Request::create(FEATURE, feature, CreateMode::Persistent));
         let mut zk_controller = ZkController::new(&self.config, epoch, epoch_version, cx.now());
-        let first = zk_controller.cache.begin();
+        let reads = zk_controller.cache.begin();
         zk.zk_controller = Some(Box::new(zk_controller));
-        zk.send_all(&PendingRequest::CacheRead, first);
+        zk.send_all(&PendingRequest::CacheRead, reads);
         self.watch_controller(cx);
     }
 

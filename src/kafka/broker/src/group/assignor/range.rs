@@ -20,12 +20,12 @@ pub(super) fn assign(spec: &GroupSpec) -> OrderedMap<String, Partitions> {
         let subscribers = spec.members.values().filter(|m| m.topics.contains(topic)).count().max(1) as i32;
         (*topic, RemainingPartitions { next: 0, quota: count / subscribers, extra: count % subscribers })
     };
-    let mut left: OrderedMap<Uuid, RemainingPartitions> = spec.counts.iter().map(rest).collect();
+    let mut remaining_by_topic: OrderedMap<Uuid, RemainingPartitions> = spec.counts.iter().map(rest).collect();
     let mut target = OrderedMap::new();
     for (id, member) in members {
         let mut assigned = Partitions::new();
         for topic in &member.topics {
-            let Some(rest) = left.get_mut(topic) else { continue };
+            let Some(rest) = remaining_by_topic.get_mut(topic) else { continue };
             let end = rest.next + rest.quota + i32::from(rest.extra > 0);
             rest.extra = (rest.extra - 1).max(0);
             if rest.next < end {

@@ -156,7 +156,7 @@ impl GroupUpdate<'_> {
         let new = classic_subscription(&old, ctx.client_id, r, &decoded);
         let (resubscribed, _) = self.subscribe(&id, &old, new)?;
         self.maybe_bump_epoch(resubscribed);
-        let owned = self.ids(&decoded.owned);
+        let owned = self.with_topic_ids(&decoded.owned);
         if replaces_consumer && self.may_downgrade() {
             let rebalances = self.target.epoch < self.epoch;
             if !rebalances {
@@ -195,7 +195,7 @@ impl GroupUpdate<'_> {
         Ok(was_consumer)
     }
 
-    fn ids(&self, named: &[(String, Vec<i32>)]) -> Partitions {
+    fn with_topic_ids(&self, named: &[(String, Vec<i32>)]) -> Partitions {
         let row = |(name, partitions): &(String, Vec<i32>)| {
             Some((self.env.topics.topic_id(name)?, partitions.iter().copied().collect()))
         };

@@ -16,7 +16,7 @@ pub(crate) enum CommitCheck {
     /// The request has a stale epoch, so only partitions owned since that epoch are allowed.
     Since {
         epoch: i32,
-        previous_assignment: Vec<Owned>,
+        owned_partitions: Vec<Owned>,
         error: ErrorCode,
     },
 }
@@ -32,13 +32,13 @@ impl CommitCheck {
         match epoch.cmp(&current) {
             Ordering::Equal => Ok(CommitCheck::All),
             Ordering::Greater => Err(error),
-            Ordering::Less => Ok(CommitCheck::Since { epoch, previous_assignment: owned(), error }),
+            Ordering::Less => Ok(CommitCheck::Since { epoch, owned_partitions: owned(), error }),
         }
     }
 
     pub(crate) fn allows(&self, topic: Uuid, partition: i32) -> Result<(), ErrorCode> {
-        let CommitCheck::Since { epoch, previous_assignment, error } = self else { return Ok(()) };
-        let since = previous_assignment.iter().find_map(|owned| owned.get(&topic)?.get(&partition));
+        let CommitCheck::Since { epoch, owned_partitions, error } = self else { return Ok(()) };
+        let since = owned_partitions.iter().find_map(|owned| owned.get(&topic)?.get(&partition));
         if since.is_some_and(|since| since <= epoch) { Ok(()) } else { Err(*error) }
     }
 }

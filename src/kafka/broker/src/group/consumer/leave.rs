@@ -119,18 +119,18 @@ impl GroupUpdate<'_> {
     }
 
     /// Handles an expired timer: resolves regexes, or fences the member.
-    pub(in crate::group) fn on_timeout(&mut self, partition: i32, id: &str, due: TimerKind) {
-        match due {
+    pub(in crate::group) fn on_timeout(&mut self, partition: i32, id: &str, timer: TimerKind) {
+        match timer {
             TimerKind::Patterns => self.resolve_patterns(),
             // The timer is stale: the member was removed or has moved to another epoch.
             TimerKind::Rebalance { epoch } if self.members.get(id).is_none_or(|m| m.current.epoch != epoch) => {}
             _ => {
                 let Some(member) = self.members.get(id) else { return };
-                let (missed, allowed_ms) = match due {
+                let (missed, allowed_ms) = match timer {
                     TimerKind::Session => (MissedDeadline::Heartbeat, self.session_timeout_ms(id)),
                     _ => (MissedDeadline::Rebalance, member.subscription.rebalance_timeout_ms),
                 };
-                let reason = match due {
+                let reason = match timer {
                     TimerKind::Session => "the member session expired".to_owned(),
                     _ => format!("it failed to transition from epoch {} within {allowed_ms}ms", member.current.epoch),
                 };

@@ -1,5 +1,5 @@
-//! Regex subscriptions (`TopicRegexResolver`). Each regex has a record of its matching topics, which is deleted when its last
-//! subscriber leaves.
+//! Regex subscriptions (`TopicRegexResolver`). Each resolved regex has a record of its matching topics, which is deleted when its
+//! last subscriber leaves.
 
 use super::{
     super::{

@@ -34,13 +34,13 @@ impl GroupUpdate<'_> {
         };
         let Some(next) = next.filter(|next| *next != member.current) else { return };
         let (is_classic, timeout_ms) = (member.is_classic(), member.subscription.rebalance_timeout_ms);
-        let due = TimerKind::Rebalance { epoch: next.epoch };
+        let timer = TimerKind::Rebalance { epoch: next.epoch };
         let revokes = next.state == MemberState::UnrevokedPartitions;
         self.write(ConsumerRecord::Current(id.to_owned(), Some(next)));
         if revokes && !is_classic {
-            self.start(id, due, timeout_ms);
+            self.start(id, timer, timeout_ms);
         } else if !is_classic {
-            self.timers.push(TimerChange::Cancel(id.to_owned(), due));
+            self.timers.push(TimerChange::Cancel(id.to_owned(), timer));
         }
     }
 
@@ -56,7 +56,7 @@ impl GroupUpdate<'_> {
         let target_partitions: OrderedSet<(Uuid, i32)> = target
             .iter()
             .filter(|(topic, _)| topics.contains(*topic))
-            .flat_map(|(t, by_topic)| by_topic.iter().map(|p| (*t, *p)))
+            .flat_map(|(t, partitions)| partitions.iter().map(|p| (*t, *p)))
             .collect();
         let (mut assigned, revoking) =
             split(&current.assigned, |topic_partition| target_partitions.contains(&topic_partition));

@@ -93,9 +93,9 @@ impl ShareGroup {
     /// (`initializedAssignmentPending`).
     fn has_unassigned(&self) -> bool {
         let subscribed = self.subscribed_topics();
-        let read = self.states.initialized.iter().filter(|(_, topic)| subscribed.contains(&topic.name));
-        let mut read = read.map(|(id, topic)| (id, &topic.partitions));
-        read.any(|(id, partitions)| {
+        let initialized = self.states.initialized.iter().filter(|(_, topic)| subscribed.contains(&topic.name));
+        let mut initialized = initialized.map(|(id, topic)| (id, &topic.partitions));
+        initialized.any(|(id, partitions)| {
             let assigned: BTreeSet<i32> =
                 self.target.members.values().filter_map(|entries| entries.get(id)).flatten().copied().collect();
             assigned != *partitions

@@ -114,8 +114,8 @@ impl<'a> Planner<'a> {
         let failure = |reason| {
             Failure::Invalid(format!("Failed to compute number of partitions for all repartition topics{reason}"))
         };
-        let mut read = self.subtopologies.iter().flat_map(|subtopology| &subtopology.repartition_source_topics);
-        self.planned.extend(read.clone().filter(|t| t.partitions != 0).map(|t| (t.name.as_str(), t.partitions)));
+        let mut repartition_sources = self.subtopologies.iter().flat_map(|subtopology| &subtopology.repartition_source_topics);
+        self.planned.extend(repartition_sources.clone().filter(|t| t.partitions != 0).map(|t| (t.name.as_str(), t.partitions)));
         let mut pending: Vec<&Subtopology> = self.subtopologies.iter().collect();
         while !pending.is_empty() {
             let before = pending.len();
@@ -124,7 +124,7 @@ impl<'a> Planner<'a> {
                 return Err(failure(". There may be loops in the topology that cannot be resolved."));
             }
         }
-        if read.any(|topic| !self.planned.contains_key(topic.name.as_str())) {
+        if repartition_sources.any(|topic| !self.planned.contains_key(topic.name.as_str())) {
             return Err(failure(", because a repartition source topic is never used as a sink topic."));
         }
         Ok(())

@@ -142,10 +142,10 @@ pub(super) fn member_of(group: Option<&str>, id: Option<&str>) -> Result<Member,
 
 /// Whether the batches are in order and have a valid acknowledge type for every record (`validateAcknowledgementBatches`).
 fn is_valid(acks: &[Acknowledgement], renews: bool) -> bool {
-    let mut before = -1;
+    let mut previous_last = -1;
     acks.iter().all(|acks| {
-        let in_order = acks.first > before && acks.last >= acks.first;
-        before = acks.last;
+        let in_order = acks.first > previous_last && acks.last >= acks.first;
+        previous_last = acks.last;
         let count = acks.last.saturating_sub(acks.first).saturating_add(1);
         let max = if renews { RENEW } else { RENEW - 1 };
         in_order

@@ -44,7 +44,7 @@ pub(crate) struct Fetch {
     pub(crate) records: i64,
     pub(crate) exact: bool,
     pub(crate) batch_size: i64,
-    /// Share partitions that could not be loaded.
+    /// Partitions that the authorizer refused or could not check, or whose share state could not be loaded.
     pub(crate) failed: OrderedMap<TopicIdPartition, RequestError>,
 }
 

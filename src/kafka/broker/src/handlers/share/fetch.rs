@@ -77,18 +77,18 @@ impl Broker {
             None => self.authorization.is_some().then_some(ErrorCode::UnknownTopicOrPartition),
             Some(_) => refused.contains(&topic).then_some(ErrorCode::TopicAuthorizationFailed),
         };
-        let failed = topic_partitions.iter().filter_map(|at| Some((*at, error(at.0)?.into()))).collect();
+        let failed = topic_partitions.iter().filter_map(|key| Some((*key, error(key.0)?.into()))).collect();
         let fetches = epoch != FINAL_EPOCH && !renews && request.max_records > 0 && request.max_bytes > 0;
         let fetch = (fetches && !topic_partitions.is_empty()).then(|| {
             // Rotate the partitions for fairness.
             let first = epoch.unsigned_abs() as usize % topic_partitions.len();
             topic_partitions.rotate_left(first);
-            let bytes = |n: i32| u64::try_from(n).unwrap_or(0);
-            let max_bytes = bytes(request.max_bytes).min(self.config.number("fetch.max.bytes"));
+            let unsigned = |n: i32| u64::try_from(n).unwrap_or(0);
+            let max_bytes = unsigned(request.max_bytes).min(self.config.number("fetch.max.bytes"));
             Fetch {
-                deadline: cx.now().plus_millis(bytes(request.max_wait_ms)),
+                deadline: cx.now().plus_millis(unsigned(request.max_wait_ms)),
                 topic_partitions,
-                min_bytes: bytes(request.min_bytes).min(max_bytes),
+                min_bytes: unsigned(request.min_bytes).min(max_bytes),
                 max_bytes,
                 records: i64::from(request.max_records),
                 exact: version >= 2 && SHARE_ACQUIRE_MODE.get(&request.unknown_tagged_fields) == 1,

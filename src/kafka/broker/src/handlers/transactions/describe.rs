@@ -67,7 +67,7 @@ impl Broker {
             rows.push(match self.transactions.coordinator.describe(transactional_id) {
                 Ok(found) => {
                     let mut topics: OrderedMap<String, Vec<i32>> = OrderedMap::new();
-                    found.partitions.into_iter().for_each(|at| topics.entry(at.topic).or_default().push(at.partition));
+                    found.partitions.into_iter().for_each(|tp| topics.entry(tp.topic).or_default().push(tp.partition));
                     let topic = |(name, partitions): (String, _)| {
                         TopicData::default().with_topic(topic_name(&name)).with_partitions(partitions)
                     };

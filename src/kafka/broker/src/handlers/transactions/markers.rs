@@ -42,7 +42,7 @@ pub(crate) struct DelayedMarkers {
 pub(super) fn request(txn_markers: &[TxnMarkers]) -> RequestKind {
     let marker = |pending_markers: &TxnMarkers| {
         let mut topics: OrderedMap<&str, Vec<i32>> = OrderedMap::new();
-        pending_markers.topic_partitions.iter().for_each(|at| topics.entry(&at.topic).or_default().push(at.partition));
+        pending_markers.topic_partitions.iter().for_each(|tp| topics.entry(&tp.topic).or_default().push(tp.partition));
         let topic = |(name, partitions): (&str, _)| {
             WritableTxnMarkerTopic::default().with_name(topic_name(name)).with_partition_indexes(partitions)
         };
@@ -152,8 +152,8 @@ impl Broker {
                 let topic = producer_result?.topics.iter().find(|result| **result.name == **topic)?;
                 topic.partitions.iter().find(|row| row.partition_index == *partition).map(|row| row.error_code)
             };
-            self.transactions.coordinator.handle_marker_results(pending_markers, cx.now(), |at| {
-                error_at(at).map_or(MarkerResult::Retry, |code| MarkerResult::from_error(ErrorCode::from_code(code)))
+            self.transactions.coordinator.handle_marker_results(pending_markers, cx.now(), |tp| {
+                error_at(tp).map_or(MarkerResult::Retry, |code| MarkerResult::from_error(ErrorCode::from_code(code)))
             });
         }
     }

@@ -194,7 +194,7 @@ impl Broker {
     /// Sends outstanding markers, and writes the final record of each transaction whose markers are complete.
     fn end_transactions(&mut self, cx: &mut Context<'_>) -> bool {
         let (now, image) = (cx.now(), &self.image);
-        let destination = |at: &TopicPartition| match image.partition(&at.topic, at.partition) {
+        let destination = |tp: &TopicPartition| match image.partition(&tp.topic, tp.partition) {
             None => MarkerDestination::Deleted,
             Some(state) if !state.has_leader() => MarkerDestination::NoLeader,
             Some(state) => MarkerDestination::Leader(state.leader),
@@ -218,9 +218,9 @@ impl Broker {
         let mut led = OrderedMap::new();
         if let Some(topic) = self.image.topic(TRANSACTION_TOPIC) {
             let range = (topic.id, i32::MIN)..=(topic.id, i32::MAX);
-            let leader_state = self.replicas.partitions.range(range).filter(|(_, p)| p.is_leader());
+            let leaders = self.replicas.partitions.range(range).filter(|(_, p)| p.is_leader());
             led.extend(
-                leader_state.map(|(topic_partition, p)| (topic_partition.1, (*topic_partition, p.state.leader_epoch))),
+                leaders.map(|(topic_partition, p)| (topic_partition.1, (*topic_partition, p.state.leader_epoch))),
             );
         }
         let before = self.transactions.coordinator.coordinator_epochs();

@@ -96,7 +96,7 @@ impl Broker {
             }
             Waiter::AddPartitions(id, transactional_id, partitions) => {
                 let error = self.error_for_version(id, 2, error);
-                let results = partitions.into_iter().map(|at| (at, error));
+                let results = partitions.into_iter().map(|tp| (tp, error));
                 return self.add_transaction_result(cx, id, result_of(transactional_id, results));
             }
             Waiter::AddOffsets(id) => {
@@ -160,20 +160,20 @@ impl Broker {
             topic.partitions.iter().map(move |index| TopicPartition::new(name.clone(), *index)).collect::<Vec<_>>()
         };
         let partitions: BTreeSet<TopicPartition> = r.topics.iter().flat_map(partitions_of).collect();
-        let exists = |at: &TopicPartition| self.image.partition(&at.topic, at.partition).is_some();
+        let exists = |tp: &TopicPartition| self.image.partition(&tp.topic, tp.partition).is_some();
         if !partitions.iter().all(exists) {
-            let validation = |at: &TopicPartition| match exists(at) {
+            let validation = |tp: &TopicPartition| match exists(tp) {
                 true => ErrorCode::OperationNotAttempted,
                 false => ErrorCode::UnknownTopicOrPartition,
             };
-            let results: Vec<_> = partitions.iter().map(|at| (at.clone(), validation(at))).collect();
+            let results: Vec<_> = partitions.iter().map(|tp| (tp.clone(), validation(tp))).collect();
             return self.add_transaction_result(cx, id, result_of(r.transactional_id, results.into_iter()));
         }
         let producer = Producer { id: r.producer_id.0, epoch: r.producer_epoch };
         let coordinator = &mut self.transactions.coordinator;
         if r.verify_only {
             let validation = coordinator.verify_partitions(&r.transactional_id, producer, &partitions);
-            let results = validation.unwrap_or_else(|error| partitions.into_iter().map(|at| (at, error)).collect());
+            let results = validation.unwrap_or_else(|error| partitions.into_iter().map(|tp| (tp, error)).collect());
             return self.add_transaction_result(cx, id, result_of(r.transactional_id, results.into_iter()));
         }
         // Under `transaction.version` 2, brokers send this request on behalf of clients.

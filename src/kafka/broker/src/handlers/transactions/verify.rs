@@ -197,7 +197,7 @@ impl Broker {
         let now = cx.now();
         let Some(verification) = self.transactions.verifying.get_mut(&id) else { return };
         let support = verification.support;
-        let is_busy = verification.requested.keys().any(|at| error_for(at) == ErrorCode::ConcurrentTransactions);
+        let is_busy = verification.requested.keys().any(|tp| error_for(tp) == ErrorCode::ConcurrentTransactions);
         let may_wait =
             support == SupportedOperation::Add && matches!(verification.deferred, DeferredRequest::Produce(..));
         if is_busy && may_wait && now < verification.retry_until {
@@ -207,8 +207,8 @@ impl Broker {
             return;
         }
         let Some(mut done) = self.transactions.verifying.remove(&id) else { return };
-        for (at, topic_partition) in &done.requested {
-            let error = match error_for(at) {
+        for (tp, topic_partition) in &done.requested {
+            let error = match error_for(tp) {
                 ErrorCode::None => continue,
                 ErrorCode::ProducerFenced => ErrorCode::InvalidProducerEpoch,
                 ErrorCode::TransactionAbortable if support == SupportedOperation::OldErrors => {
@@ -251,7 +251,7 @@ impl DeferredRequest {
 
 fn verification_request(verification: &Verification) -> RequestKind {
     let mut topics: OrderedMap<&str, Vec<i32>> = OrderedMap::new();
-    verification.requested.keys().for_each(|at| topics.entry(&at.topic).or_default().push(at.partition));
+    verification.requested.keys().for_each(|tp| topics.entry(&tp.topic).or_default().push(tp.partition));
     let topic = |(name, partitions): (&str, _)| {
         AddPartitionsToTxnTopic::default().with_name(topic_name(name)).with_partitions(partitions)
     };

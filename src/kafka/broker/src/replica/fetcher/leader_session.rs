@@ -157,15 +157,15 @@ impl LeaderFetcher {
         let (true, None, Some(connection)) = (self.open, self.pending_since, self.connection) else { return };
         let (now, quota) = (cx.now(), &replicas.throttles.follower);
         let is_delayed = |topic_partition: &TopicIdPartition| quota.should_throttle(*topic_partition, now);
-        let waiting: OrderedSet<TopicIdPartition> =
+        let over_quota: OrderedSet<TopicIdPartition> =
             self.throttled.iter().filter(|topic_partition| is_delayed(topic_partition)).copied().collect();
-        if waiting.len() == self.assigned.len() {
+        if over_quota.len() == self.assigned.len() {
             // Every partition is throttled, so back off (`AbstractFetcherThread.maybeFetch`).
             self.not_before = Some(now.plus_millis(context.settings.backoff_ms));
             return;
         }
         self.changed.extend(&self.throttled);
-        let body = self.request(replicas, context, &waiting);
+        let body = self.request(replicas, context, &over_quota);
         self.correlation_id = self.correlation_id.wrapping_add(1) & i32::MAX;
         let (id, kind) = (self.correlation_id, RequestKind::Fetch(body));
         match ottla_wire::encode_request(context.version, id, Some(context.client_id), &kind) {
@@ -181,7 +181,7 @@ impl LeaderFetcher {
         &mut self,
         replicas: &ReplicaManager,
         context: &FetchContext<'_>,
-        waiting: &OrderedSet<TopicIdPartition>,
+        over_quota: &OrderedSet<TopicIdPartition>,
     ) -> FetchRequest {
         let is_full = self.session.epoch == 0;
         if is_full {
@@ -191,7 +191,7 @@ impl LeaderFetcher {
         let mut topics: OrderedMap<Uuid, Vec<FetchPartition>> = OrderedMap::new();
         let mut forgotten: OrderedMap<Uuid, Vec<i32>> = OrderedMap::new();
         for topic_partition in std::mem::take(&mut self.changed) {
-            let should_fetch = self.assigned.contains(&topic_partition) && !waiting.contains(&topic_partition);
+            let should_fetch = self.assigned.contains(&topic_partition) && !over_quota.contains(&topic_partition);
             let position = replicas.partitions.get(&topic_partition).filter(|_| should_fetch).map(FetchPosition::now);
             match position {
                 Some(position) => {

@@ -69,8 +69,8 @@ impl SharePartition {
         let mut batches: Vec<(i64, i64)> = self.runs.values().map(|run| run.batch).collect();
         batches.dedup();
         let within = batches.into_iter().filter(|batch| batch.0 <= last && batch.1 >= *base);
-        let taken = within.into_iter().try_for_each(|batch| self.reacquire(batch, &mut progress));
-        if taken.is_continue() && progress.taken < progress.capacity && self.next_offset <= last {
+        let flow = within.into_iter().try_for_each(|batch| self.reacquire(batch, &mut progress));
+        if flow.is_continue() && progress.taken < progress.capacity && self.next_offset <= last {
             self.acquire_new(&mut progress, &fetched.batches);
         }
         self.join();
@@ -198,18 +198,18 @@ fn redelivery_ranges(ready: &[(i64, i64, i16)], batch: (i64, i64), progress: &Ac
     if progress.params.exact {
         max = progress.capacity - progress.taken;
     }
-    let mut is_small = false;
+    let mut is_reduced = false;
     for (first, last, deliveries) in ready.iter().copied() {
         let alone = limit > 2 && deliveries == limit - 1;
         if alone && taken > 0 {
             break;
         }
-        if deliveries >= throttled && !is_small {
-            is_small = true;
+        if deliveries >= throttled && !is_reduced {
+            is_reduced = true;
             let size = batch.1 - batch.0 + 1;
-            let half = (size >> u32::from((deliveries - throttled + 1).unsigned_abs()).min(62)).max(1);
-            if half > taken {
-                max = max.min(half);
+            let reduced_size = (size >> u32::from((deliveries - throttled + 1).unsigned_abs()).min(62)).max(1);
+            if reduced_size > taken {
+                max = max.min(reduced_size);
             }
         }
         let size = (last - first + 1).min(max - taken).min(if alone { 1 } else { i64::MAX });

@@ -52,8 +52,8 @@ pub fn is_legacy_version(api_key: i16, version: i16) -> bool {
 /// The frame is truncated or has an invalid length.
 pub(super) fn upconvert_request(frame: &Bytes) -> Result<Bytes, SchemaError> {
     let (api_key, version, _) = peek_api(frame).ok_or(SchemaError::Truncated)?;
-    let client_id = frame.get(8..).and_then(<[u8]>::first_chunk).ok_or(SchemaError::Truncated)?;
-    let header = 10 + usize::try_from(i16::from_be_bytes(*client_id)).unwrap_or(0);
+    let client_id_length = frame.get(8..).and_then(<[u8]>::first_chunk).ok_or(SchemaError::Truncated)?;
+    let header = 10 + usize::try_from(i16::from_be_bytes(*client_id_length)).unwrap_or(0);
     match find(api_key, version) {
         Some(legacy) => rewrite(header, legacy.request, frame, Direction::Upconvert { flexible: legacy.is_flexible() }),
         None => Ok(frame.clone()),

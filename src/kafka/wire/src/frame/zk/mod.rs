@@ -124,8 +124,8 @@ pub fn decode_request(frame: &Bytes) -> Result<(i16, i32, Request), WireError> {
     }
     let read = || {
         let mut cursor = Cursor { rest: &frame[8..] };
-        let client_id = cursor.int16()?;
-        cursor.take(usize::try_from(client_id).unwrap_or(0))?;
+        let client_id_length = cursor.int16()?;
+        cursor.take(usize::try_from(client_id_length).unwrap_or(0))?;
         skip_tagged_fields(&mut cursor)?;
         Request::read(api_key, &mut cursor, version)
     };
