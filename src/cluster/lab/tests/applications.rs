@@ -146,6 +146,14 @@ fn a_transaction_with_offsets_makes_the_output_equal_the_input_wherever_it_crash
 }
 
 #[test]
+fn stream_processor_prints_topic_names_and_values_unchanged() {
+    let mut lab = lab_with_orders();
+    SHELL.run(&mut lab, "echo a WHERE b | kcat -b localhost:9092 -P -t WHERE -p 0");
+    let output = SHELL.run(&mut lab, "stream-processor --from WHERE --to orders --count 1");
+    assert!(output.contains("WHERE-0@0 -> orders-0@6  a WHERE b"), "{output}");
+}
+
+#[test]
 fn counts_are_restored_from_their_changelog() {
     let mut lab = lab_with_orders();
     let count = "stream-processor --from orders --to counts --count-by-key --guarantee exactly-once";

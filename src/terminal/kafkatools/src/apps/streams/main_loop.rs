@@ -328,7 +328,7 @@ impl StreamProcessor {
         let record = ProducerRecord { topic, partition, key, value: Some(value), ..ProducerRecord::default() };
         let id = self.producer.send(tool.cx, record);
         if let Some(location) = location {
-            self.in_flight.insert(id, format!("{location} -> WHERE  {key_shown}{shown}"));
+            self.in_flight.insert(id, format!("{location} -> {key_shown}{shown}"));
         }
     }
 
@@ -384,7 +384,7 @@ impl StreamProcessor {
             let shown = self.in_flight.remove(&event.send());
             match (event, shown) {
                 (ProducerEvent::Delivered { topic, partition, offset, .. }, Some(shown)) => {
-                    tool.println(shown.replace("WHERE", &format!("{topic}-{partition}@{offset}")));
+                    tool.println(shown.replacen(" -> ", &format!(" -> {topic}-{partition}@{offset}  "), 1));
                 }
                 (ProducerEvent::Failed { error, .. }, _) => return fail(tool, &error),
                 _ => {}
