@@ -3,7 +3,7 @@
 use super::documents::{Change, Documents};
 use crate::messages::msg;
 use serde_json::{Map, Value, json};
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 /// The maximum number of items per request.
 const MAX_CHANGES: usize = 10_000;
@@ -18,7 +18,8 @@ pub(super) fn bulk(documents: &Documents, index: Option<&str>, body: &str) -> Re
     }
     let mut lines = (1..).zip(body.lines()).filter(|(_, line)| !line.trim().is_empty());
     let (mut items, mut changes, mut errors) = (Vec::new(), Vec::new(), false);
-    let mut written: BTreeSet<(String, String)> = BTreeSet::new();
+    // Whether each document that this request has changed so far exists.
+    let mut changed: BTreeMap<(String, String), bool> = BTreeMap::new();
     while let Some((number, line)) = lines.next() {
         let (action, meta) = action(line).ok_or_else(|| {
             format!("Malformed action/metadata line [{number}], expected {{\"index\":{{}}}}, create or delete")
@@ -27,10 +28,10 @@ pub(super) fn bulk(documents: &Documents, index: Option<&str>, body: &str) -> Re
         let name = meta_field("_index").or_else(|| index.map(str::to_owned)).ok_or(msg!(app_bulk_no_index))?;
         let id = meta_field("_id").unwrap_or_else(|| documents.new_id(number));
         let key = (name.clone(), id.clone());
-        let exists = written.contains(&key) || documents.document(&name, &id).is_some();
+        let exists = changed.get(&key).copied().unwrap_or_else(|| documents.document(&name, &id).is_some());
         let (status, result) = if action == "delete" {
             changes.push(Change::Delete { index: name.clone(), id: id.clone() });
-            written.remove(&key);
+            changed.insert(key, false);
             if exists { (200, "deleted") } else { (404, "not_found") }
         } else {
             let (_, line) = lines.next().ok_or(msg!(app_bulk_no_document))?;
@@ -38,7 +39,7 @@ pub(super) fn bulk(documents: &Documents, index: Option<&str>, body: &str) -> Re
                 Ok(_) if action == "create" && exists => (409, "version_conflict_engine_exception"),
                 Ok(source) => {
                     changes.push(Change::Put { index: name.clone(), id: id.clone(), source });
-                    written.insert(key);
+                    changed.insert(key, true);
                     if exists { (200, "updated") } else { (201, "created") }
                 }
                 Err(_) => (400, "document_parsing_exception"),

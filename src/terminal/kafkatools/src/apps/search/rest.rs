@@ -177,6 +177,15 @@ mod tests {
     }
 
     #[test]
+    fn bulk_recreates_a_document_that_it_deleted() {
+        let mut documents = Documents::default();
+        send(&mut documents, BULK);
+        let bulk = "POST /posts/_bulk\n{\"delete\":{\"_id\":\"1\"}}\n{\"create\":{\"_id\":\"1\"}}\n{\"text\":\"b\"}\n";
+        assert_eq!(send(&mut documents, bulk).1["items"][1]["create"]["status"], 201);
+        assert_eq!(send(&mut documents, "GET /posts/_doc/1").1["_source"], json!({ "text": "b" }));
+    }
+
+    #[test]
     fn single_documents_can_be_written_read_and_deleted() {
         let mut documents = Documents::default();
         assert_eq!(send(&mut documents, "PUT /posts/_doc/7\n{\"text\":\"a\"}").0, 201);
