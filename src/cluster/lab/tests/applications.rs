@@ -154,6 +154,15 @@ fn stream_processor_prints_topic_names_and_values_unchanged() {
 }
 
 #[test]
+fn kcat_produces_binary_files_unchanged() {
+    let mut lab = single_broker_lab();
+    let kcat = "kcat -b localhost:9092 -t binary";
+    SHELL.run(&mut lab, &format!(r"printf '\xff\x80a' > f; {kcat} -P f; {kcat} -P -l f"));
+    let output = SHELL.run(&mut lab, &format!(r"{kcat} -C -e -f 'size=%S\n'"));
+    assert_eq!(output.matches("size=3").count(), 2, "{output}");
+}
+
+#[test]
 fn counts_are_restored_from_their_changelog() {
     let mut lab = lab_with_orders();
     let count = "stream-processor --from orders --to counts --count-by-key --guarantee exactly-once";

@@ -11,7 +11,7 @@ use super::{
     query::{Query, bounds_by_partition, spec},
     security::{LoginFailure, Release, SecurityError, describe_failure, read_security},
 };
-use ottla_client::{DisconnectCause, JavaError, TopicPartition};
+use ottla_client::{DisconnectCause, JavaError, Jvm, TopicPartition};
 use ottla_collections::StableSort;
 use ottla_command::files::{Files, resolve};
 use ottla_java::{Clients, Main, Tool};
@@ -281,19 +281,19 @@ impl Kcat {
         let missing = "No such file or directory";
         if options.by_lines {
             let read = match options.operands.as_slice() {
-                [file] => tool.read_file(file).ok_or_else(|| format!("Cannot open {file}: {missing}")),
+                [file] => tool.read_bytes(file).ok_or_else(|| format!("Cannot open {file}: {missing}")),
                 _ => Err("Only one file allowed for line mode (-l)".to_owned()),
             };
             match read {
-                Ok(text) => self.input = InputBuffer::lines(text.into_bytes()),
+                Ok(data) => self.input = InputBuffer::lines(data.to_vec()),
                 Err(reason) => self.fail(tool, &reason),
             }
             return !matches!(self.phase, Phase::Done);
         }
         let (mut files, count) = (Vec::new(), options.operands.len());
         for file in &options.operands {
-            match tool.read_file(file) {
-                Some(text) => files.push(text.into_bytes()),
+            match tool.read_bytes(file) {
+                Some(data) => files.push(data.to_vec()),
                 None if options.quiet => {}
                 None => tool.error_line(format!("% Failed to open {file}: {missing}")),
             }
