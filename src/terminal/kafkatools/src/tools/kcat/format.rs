@@ -101,7 +101,8 @@ fn number(text: &[u8], radix: u32) -> (u8, &[u8]) {
     match text {
         [b'0'..=b'9', ..] => {
             let digits = text.iter().map_while(|digit| char::from(*digit).to_digit(radix));
-            let (count, sum) = digits.fold((0, 0_u32), |(n, sum), digit| (n + 1, sum.wrapping_mul(radix) + digit));
+            let (count, sum) =
+                digits.fold((0, 0_u32), |(n, sum), digit| (n + 1, sum.wrapping_mul(radix).wrapping_add(digit)));
             (sum as u8, &text[count..])
         }
         [first, tail @ ..] => (*first, tail),
@@ -184,6 +185,7 @@ mod tests {
             (r"\x41b\q", "\u{1b}q"),
             (r"\x2c \033 \44 \0x41", ", \u{1b} , A"),
             (r"\xff", "ff"),
+            (r"\4294967297", "\u{1}"),
             (r"a\0b", "a"),
             (r"end\", "end\\"),
         ] {
