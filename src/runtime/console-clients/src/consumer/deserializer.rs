@@ -56,7 +56,8 @@ impl Deserializer {
         match self {
             Deserializer::Text => Ok(String::from_utf8_lossy(bytes).into_owned()),
             Deserializer::Array => {
-                Ok(format!("[B@{:x}", bytes.iter().fold(1u32, |hash, b| hash.wrapping_mul(31) + u32::from(*b))))
+                let hash = bytes.iter().fold(1u32, |hash, b| hash.wrapping_mul(31).wrapping_add(u32::from(*b)));
+                Ok(format!("[B@{hash:x}"))
             }
             Deserializer::Bytes => Ok(bytes
                 .iter()
@@ -143,6 +144,8 @@ mod tests {
         let error = by_name("LongDeserializer").text(b"three").unwrap_err();
         assert_eq!(error.text(), "Size of data received by LongDeserializer is not 8");
         assert_eq!(by_name("DoubleDeserializer").text(&1.5f64.to_be_bytes()).unwrap(), "1.5");
+        // Adding the last byte overflows the hash.
+        assert_eq!(by_name("ByteArrayDeserializer").text(&[119, 0, 19, 29, 24, 4]).unwrap(), "[B@0");
         assert_eq!(Deserializer::from_class("LongDeserializer"), None);
         assert_eq!(by_name("BytesDeserializer").text(b"a\\\n").unwrap(), "a\\x5C\\x0A");
         assert_eq!(
