@@ -68,16 +68,18 @@ fn run_with_watchdog(options: Options) -> u64 {
                 std::thread::sleep(MAX_CPU_TIME / 10);
             }
             if is_same() {
-                eprintln!(
-                    "line {before} never ends: ottla fuzz-lines --seed {} --from {before} --runs 1 --verbose",
-                    options.seed
-                );
+                eprintln!("line {before} never ends: {}", rerun_command(options, before));
                 std::process::exit(3);
             }
         }
     });
     let worker = std::thread::Builder::new().stack_size(STACK_BYTES).spawn(move || run(options, &current_line));
     worker.ok().and_then(|worker| worker.join().ok()).unwrap_or(u64::MAX)
+}
+
+/// The command that runs one line alone.
+fn rerun_command(Options { seed, lab_every, .. }: Options, line: u64) -> String {
+    format!("ottla fuzz-lines --seed {seed} --lab-every {lab_every} --from {line} --runs 1 --verbose")
 }
 
 /// The CPU time that this process has used, if `/proc` is available.
@@ -119,6 +121,12 @@ fn run(options: Options, current_line: &AtomicU64) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn rerun_command_selects_the_same_line() {
+        let options = Options { seed: 7, from: 0, runs: 10, lab_every: 3, verbose: false };
+        assert!(rerun_command(options, 6).contains("--seed 7 --lab-every 3 --from 6 --runs 1"));
+    }
 
     #[test]
     fn random_lines_do_not_panic_or_hang() {
