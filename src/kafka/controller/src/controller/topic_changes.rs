@@ -70,7 +70,8 @@ impl Controller {
     }
 
     fn resolve_topic_to_delete(&self, state: &DeleteTopicState) -> Result<&TopicImage, ApiError> {
-        if self.settings.properties.get("delete.topic.enable").is_some_and(|value| value.trim() == "false") {
+        let setting = self.settings.properties.get("delete.topic.enable");
+        if setting.is_some_and(|value| value.trim().eq_ignore_ascii_case("false")) {
             return Err(ErrorCode::TopicDeletionDisabled.into());
         }
         match &state.name {

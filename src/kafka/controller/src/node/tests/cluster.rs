@@ -162,6 +162,17 @@ fn create_partitions_and_delete_topics() {
 }
 
 #[test]
+fn delete_topic_enable_is_case_insensitive() {
+    let mut c = Cluster::with_settings(1, 2, &[("delete.topic.enable", "FALSE")]);
+    assert_eq!(create_one(&mut c, new_topic("orders", 3, 2)), "NONE");
+    let request = DeleteTopicsRequest::default().with_topic_names(vec![topic_name("orders")]).with_timeout_ms(1000);
+    let ResponseKind::DeleteTopics(response) = c.send_request(5, request.into(), true) else {
+        panic!("wrong response")
+    };
+    assert_eq!(response.responses[0].error_code, ErrorCode::TopicDeletionDisabled.code());
+}
+
+#[test]
 fn session_timeout_fences_broker_and_preserves_isr_order() {
     let mut c = Cluster::new(1, 3);
     assert_eq!(create_one(&mut c, assigned_topic("t", &[&[2, 3, 1]], &[])), "NONE");
