@@ -27,8 +27,8 @@ impl Notices {
     }
 }
 
-/// The start of a name from the file. A mistake can join a name with its value, which may be a password, so this ends at the
-/// first character that names do not have.
+/// Shortens a name from the file for use in a message. A typo can join a name with its value, which may be a password, so the
+/// result ends at the first character that is not valid in a name.
 pub(crate) fn shown(name: &str) -> String {
     let is_in_name = |c: &char| c.is_alphanumeric() || "._-/<".contains(*c);
     let start: String = name.chars().take_while(is_in_name).take(MAX_NAME_CHARS).collect();

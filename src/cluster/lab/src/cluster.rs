@@ -162,7 +162,7 @@ impl Cluster {
         self.nodes.iter().filter(move |(_, n)| n.port_as(kind).is_some()).map(|(id, _)| *id)
     }
 
-    /// The node's host; the laptop for 0, unless a container has a node with that id.
+    /// The node's host. Id 0 means the laptop, unless a node in a container has that id.
     pub fn host(&self, id: i32) -> Option<HostId> {
         if id == self.laptop_id() { Some(self.laptop) } else { self.nodes.get(&id).map(|n| n.host) }
     }

@@ -210,7 +210,7 @@ impl Lab {
         self.world.process(*self.shells.get(terminal as usize)?)
     }
 
-    /// Records a signal to a node as the fault that it amounts to, so that `kill -9` and `fault kill` have the same history.
+    /// Records a signal to a node as the fault that it amounts to, so that `kill -9` is recorded like `fault kill`.
     pub(crate) fn signal_as_fault(&mut self, event: &TraceEvent) -> Option<TraceEvent> {
         let TraceEvent::Signalled { at, pid, signal } = *event else { return None };
         let node = *self.cluster.nodes.iter().find(|(_, node)| node.pid == Some(pid))?.0;

@@ -1,4 +1,4 @@
-//! The commands that start a lab's running programs again after a recovery from disks has ended them.
+//! The commands that restart a lab's running programs. Reopening a lab from its saved disks ends those programs.
 
 use crate::{
     Lab,
@@ -51,7 +51,7 @@ impl Lab {
         let mut commands: Vec<_> = detached.map(|info| (0, start(info))).collect();
         for run in running {
             let Some(line) = run.line.filter(|line| lines.remove(line)) else { continue };
-            let command = remainder(self.command_text(line).unwrap_or(&run.command).trim_end(), &run.command);
+            let command = without_finished_commands(self.command_text(line).unwrap_or(&run.command).trim_end(), &run.command);
             let directory = self.working_directory(run.terminal).replace('\'', r"'\''");
             let cd = if directory.is_empty() { String::new() } else { format!("cd '/{directory}'; ") };
             commands.push((run.terminal, cd + &command));
@@ -61,7 +61,7 @@ impl Lab {
 }
 
 /// A line without the commands that had finished before `program` started. Repeating those could delete or duplicate data.
-fn remainder(line: &str, program: &str) -> String {
+fn without_finished_commands(line: &str, program: &str) -> String {
     let name = program.split(' ').next().unwrap_or(program);
     let start = line.find(program).or_else(|| line.find(name)).unwrap_or(0);
     // Both sides parse only at a separator that is outside quotes and compound commands.
@@ -111,7 +111,7 @@ mod tests {
             ("rm a; echo a 2>&1 &>b | kcat -C -t t", "echo a 2>&1 &>b | kcat -C -t t"),
             ("X=1; ./consume.sh", "X=1; ./consume.sh"),
         ] {
-            assert_eq!(remainder(line, "kcat -C -t t"), expected);
+            assert_eq!(without_finished_commands(line, "kcat -C -t t"), expected);
         }
     }
 }

@@ -126,14 +126,14 @@ fn refuse_shared_directories(definitions: &mut [Definition<'_>]) {
             owners.push((storage, service.name.clone()));
             continue;
         };
-        let is_it =
+        let is_data_mount =
             |mount: &&Mount| mount.source.as_ref().is_some_and(|it| storage.starts_with(it.trim_end_matches('/')));
         server.refusal.get_or_insert(Refusal {
             output:
                 "org.apache.kafka.common.KafkaException: Failed to acquire lock on file .lock. A Kafka instance in \
                      another process or thread is using this directory.\n"
                     .to_owned(),
-            line: mounts.iter().find(is_it).map_or(service.line, |mount| mount.line),
+            line: mounts.iter().find(is_data_mount).map_or(service.line, |mount| mount.line),
             explanation: msg!(refusal_shared_directory, other = shown(owner)),
             cause: RefusalCause::Other,
         });

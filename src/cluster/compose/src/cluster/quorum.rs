@@ -44,14 +44,14 @@ pub(super) fn make_static(services: &mut [Service], notices: &mut Notices) -> Re
     Ok(())
 }
 
-/// Bitnami's script is the only one that formats a controller for a dynamic quorum.
+/// Whether the start script formats this controller for a dynamic quorum. Only Bitnami's does, from Kafka 4 on.
 fn formats_dynamic_quorum(server: &Server) -> bool {
     server.image == Image::Bitnami && server.is_controller() && server.release.is_none_or(|release| release.major >= 4)
 }
 
 fn is_dynamic(server: &Server) -> bool {
-    let is_asked_for = server.property(BOOTSTRAP).is_some() || formats_dynamic_quorum(server);
-    server.is_kraft() && server.refusal.is_none() && server.property(VOTERS).is_none() && is_asked_for
+    let wants_dynamic_quorum = server.property(BOOTSTRAP).is_some() || formats_dynamic_quorum(server);
+    server.is_kraft() && server.refusal.is_none() && server.property(VOTERS).is_none() && wants_dynamic_quorum
 }
 
 /// The value of `controller.quorum.voters`, or `None` unless every controller has the same list of voters.

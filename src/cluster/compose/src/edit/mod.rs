@@ -148,7 +148,7 @@ fn is_done(services: &[Service], step: &Step) -> bool {
     })
 }
 
-/// The steps that restore the variables which no edit asks to change. `None` if something else changed.
+/// The steps that restore the variables which no edit asks to change. `None` if an image, port or name changed too.
 fn steps_to_undo(before: &[Service], after: &[Service], step: &Step, all: &[Step]) -> Option<Vec<Step>> {
     let mut undo = Vec::new();
     for (old, new) in before.iter().zip(after) {

@@ -99,8 +99,8 @@ impl Builder<'_> {
         Some(self.open.last()?.children.last()?.use_span().end)
     }
 
-    fn grow(&mut self, by: Size) -> Result<(), ComposeError> {
-        self.size = Size { nodes: self.size.nodes + by.nodes, bytes: self.size.bytes + by.bytes };
+    fn grow(&mut self, added: Size) -> Result<(), ComposeError> {
+        self.size = Size { nodes: self.size.nodes + added.nodes, bytes: self.size.bytes + added.bytes };
         if self.size.nodes > MAX_NODES {
             return Err(exceeded(msg!(limit_nodes, limit = MAX_NODES)));
         }

@@ -43,7 +43,7 @@ pub struct TopicCreation {
 pub struct EmptyFetch {
     /// When the last empty response arrived.
     pub at: Time,
-    /// The consumer that waited.
+    /// The consumer that sent the fetch.
     pub pid: Pid,
 }
 

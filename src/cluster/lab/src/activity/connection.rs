@@ -323,7 +323,7 @@ impl Activity {
                 }
             }
             ResponseKind::Fetch(fetch) if fetch.error_code == 0 => self.record_fetch_response(at, observed, fetch),
-            ResponseKind::ShareFetch(fetch) => self.acquired_by((at, client), fetch),
+            ResponseKind::ShareFetch(fetch) => self.record_acquired((at, client), fetch),
             ResponseKind::ListOffsets(list) => {
                 for topic in list.topics {
                     for p in topic.partitions.iter().filter(|p| p.error_code == 0) {

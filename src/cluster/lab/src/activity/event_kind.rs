@@ -1,4 +1,4 @@
-//! Converts the engine's facts to the events that the window receives. The conversion adds no information and parses no
+//! Converts the engine's facts to the events that the page receives. The conversion adds no information and parses no
 //! text. An event stays small however many partitions change at once.
 
 use crate::protocol::{

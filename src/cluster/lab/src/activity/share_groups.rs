@@ -170,7 +170,7 @@ impl Activity {
                     for p in &topic.partitions {
                         let batches = p.acknowledgement_batches.iter();
                         let batches = batches.map(|b| (b.first_offset, b.last_offset, b.acknowledge_types.as_slice()));
-                        self.acknowledged_by((at, pid), (&topic.topic_id, p.partition_index), batches);
+                        self.record_acknowledgements((at, pid), (&topic.topic_id, p.partition_index), batches);
                     }
                 }
             }
@@ -179,7 +179,7 @@ impl Activity {
                     for p in &topic.partitions {
                         let batches = p.acknowledgement_batches.iter();
                         let batches = batches.map(|b| (b.first_offset, b.last_offset, b.acknowledge_types.as_slice()));
-                        self.acknowledged_by((at, pid), (&topic.topic_id, p.partition_index), batches);
+                        self.record_acknowledgements((at, pid), (&topic.topic_id, p.partition_index), batches);
                     }
                 }
             }
@@ -188,7 +188,7 @@ impl Activity {
     }
 
     /// Records a member's acknowledgement batches.
-    fn acknowledged_by<'a>(
+    fn record_acknowledgements<'a>(
         &mut self,
         (at, pid): (Time, Pid),
         (topic, partition): (&Uuid, i32),
@@ -207,7 +207,7 @@ impl Activity {
     }
 
     /// Records the acquired records in a `ShareFetch` response.
-    pub(super) fn acquired_by(&mut self, (at, pid): (Time, Pid), fetch: ShareFetchResponse) {
+    pub(super) fn record_acquired(&mut self, (at, pid): (Time, Pid), fetch: ShareFetchResponse) {
         let group = self.groups.get(&pid).cloned().unwrap_or_default();
         for topic in fetch.responses {
             let name = self.topic_names.get(topic.topic_id.as_bytes()).cloned().unwrap_or_default();

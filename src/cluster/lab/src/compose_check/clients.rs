@@ -21,9 +21,9 @@ pub(super) enum ClientLocation {
 
 /// The locations to test, each with the lists of bootstrap servers that it could use. The host comes first.
 pub(super) fn plan(project: &Project, brokers: &[KafkaNode<'_>]) -> Vec<(ClientLocation, Vec<Vec<Address>>)> {
-    let singly =
+    let one_list_each =
         |addresses: Vec<Address>| Vec::from_iter(addresses.into_iter().take(MAX_TRIES).map(|entry| vec![entry]));
-    let mut locations = vec![(ClientLocation::Host, singly(host_addresses(brokers)))];
+    let mut locations = vec![(ClientLocation::Host, one_list_each(host_addresses(brokers)))];
     let mut tested = Vec::new();
     for (index, service) in project.services.iter().enumerate() {
         let Some((variable, servers)) = bootstrap_variable(project, service) else { continue };
@@ -35,7 +35,7 @@ pub(super) fn plan(project: &Project, brokers: &[KafkaNode<'_>]) -> Vec<(ClientL
     if let Some(broker) = brokers.first().filter(|_| tested.is_empty()) {
         let addresses =
             broker.broker_listeners().map(|listener| Address::new(&broker.service.name, listener.bound.port));
-        locations.push((ClientLocation::AnyContainer, singly(addresses.collect())));
+        locations.push((ClientLocation::AnyContainer, one_list_each(addresses.collect())));
     }
     locations
 }

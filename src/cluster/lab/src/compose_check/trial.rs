@@ -204,15 +204,15 @@ impl Trial {
             attempt.has_passed(),
         ];
         let is_for_containers = advertised.first().map(|(_, address, _)| self.is_container_name(&address.host));
-        let is_meant = is_for_containers == Some(attempt.location != ClientLocation::Host);
+        let host_fits_location = is_for_containers == Some(attempt.location != ClientLocation::Host);
         let is_inter_broker = |(id, address, _): &(i32, Address, _)| {
             let broker = self.brokers().into_iter().find(|it| it.container.node == Some(*id));
             broker.is_some_and(|it| {
                 it.inter_broker().is_some_and(|listener| listener.advertised.as_ref() == Some(address))
             })
         };
-        let is_usual = advertised.first().map(is_inter_broker) == Some(attempt.location != ClientLocation::Host);
-        (steps.into_iter().filter(|has_passed| *has_passed).count(), is_meant, is_usual)
+        let listener_fits_location = advertised.first().map(is_inter_broker) == Some(attempt.location != ClientLocation::Host);
+        (steps.into_iter().filter(|has_passed| *has_passed).count(), host_fits_location, listener_fits_location)
     }
 }
 

@@ -11,7 +11,7 @@ use ottla_shell::files::resolve;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// How much of a typed line identifies it, in characters.
+/// The number of characters of a typed line that the console receives to identify it.
 const LINE_PREFIX: usize = 60;
 
 #[derive(Serialize)]

@@ -105,7 +105,7 @@ impl Lab {
     }
 
     /// Answers a query of the console with `{"ok": RESULT}` or `{"error": MESSAGE}`.
-    #[inline(never)] // `lazy.rules` can only move a function that exists.
+    #[inline(never)] // `lazy.rules` cannot move an inlined function to a lazily loaded chunk.
     pub fn console_query(&self, request: &str) -> String {
         answer(self, request).unwrap_or_else(|error| encode(&Response::<()>::Error(error.to_string())))
     }

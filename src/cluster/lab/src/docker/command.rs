@@ -84,7 +84,7 @@ impl<'a> Call<'a> {
     }
 
     /// Returns `false` if a Compose command addresses a project other than the loaded one. Projects are compared by name.
-    pub(super) fn is_about_loaded(&self, lab: &Lab) -> Result<bool, String> {
+    pub(super) fn targets_loaded_project(&self, lab: &Lab) -> Result<bool, String> {
         let Some(loaded) = lab.project().filter(|_| self.is_compose) else { return Ok(true) };
         let named = self.compose.value('p').or(self.variables.get("COMPOSE_PROJECT_NAME").map(String::as_str));
         Ok(loaded.name
@@ -94,10 +94,10 @@ impl<'a> Call<'a> {
             })
     }
 
-    /// The containers that are named, in their order of starting. Compose acts on all of them by default.
+    /// The containers that the operands name, in start order. Compose acts on all of them by default.
     fn targets(&self, lab: &Lab, args: &Args) -> Result<Vec<ContainerInfo>, String> {
         let mut targets = match args.operands.as_slice() {
-            _ if !self.is_about_loaded(lab)? => Vec::new(),
+            _ if !self.targets_loaded_project(lab)? => Vec::new(),
             [] if self.is_compose || self.verb == "ps" => listing::all(lab),
             [] => return Err(msg!(docker_usage, verb = self.verb)),
             names => names.iter().map(|name| listing::find(lab, name, self.is_compose)).collect::<Result<_, _>>()?,

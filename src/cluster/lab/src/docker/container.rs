@@ -19,7 +19,7 @@ use std::sync::Arc;
 
 /// The host's address on Docker's default bridge.
 const DEFAULT_GATEWAY: &str = "172.17.0.1";
-/// The first port that Docker chooses for a service that names none.
+/// The first port that Docker chooses for a `ports` entry without a host port.
 const FIRST_EPHEMERAL_PORT: u16 = 32_768;
 /// Docker's delay before the first automatic restart. It doubles each time, up to a minute.
 const FIRST_BACKOFF_US: u64 = 100_000;

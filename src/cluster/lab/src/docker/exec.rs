@@ -26,7 +26,7 @@ pub(super) fn exec(lab: &mut Lab, call: &Call<'_>) -> Result<(), String> {
     let args =
         Args::before_command("docker", flags_of("docker"), &call.args).map_err(|error| format!("docker: {error}"))?;
     let name = args.operands.first().ok_or(msg!(docker_exec_usage))?;
-    if !call.is_about_loaded(lab)? {
+    if !call.targets_loaded_project(lab)? {
         return Err(format!("service \"{name}\" is not running"));
     }
     let services = lab.project().into_iter().flat_map(|project| &project.services).filter(|it| has_idle_container(it));

@@ -25,7 +25,7 @@ const INTERRUPTED: u8 = 130;
 /// One step of a command. A string is a container's name.
 #[derive(Clone, Debug)]
 pub(super) enum Step {
-    /// Stops these containers together, and kills those that still run after so many milliseconds.
+    /// Stops these containers together, and kills those that still run after the timeout, in milliseconds.
     Stop(Vec<String>, u64),
     /// Applies an action unless the container is already in the state that it leads to.
     Act(String, NodeAction),

@@ -136,7 +136,7 @@ pub(super) fn find(lab: &Lab, name: &str, is_compose: bool) -> Result<ContainerI
     let is_named = |it: &&ContainerInfo| name == if is_compose { &it.service } else { &it.name };
     let has_id = |it: &&ContainerInfo| !is_compose && name.len() > 2 && it.id.starts_with(name);
     if let Some(found) =
-        all.iter().find(is_named).or_else(|| all.iter().find(has_id)).or_else(|| by_usual_name(lab, &all, name))
+        all.iter().find(is_named).or_else(|| all.iter().find(has_id)).or_else(|| find_by_tutorial_name(lab, &all, name))
     {
         return Ok(found.clone());
     }
@@ -161,7 +161,7 @@ pub(super) fn not_found(all: &[ContainerInfo], name: &str, is_compose: bool) -> 
 }
 
 /// In a lab without containers, finds a node by a name that tutorials use, such as `kafka2`, or `kafka` for the only broker.
-fn by_usual_name<'a>(lab: &Lab, all: &'a [ContainerInfo], name: &str) -> Option<&'a ContainerInfo> {
+fn find_by_tutorial_name<'a>(lab: &Lab, all: &'a [ContainerInfo], name: &str) -> Option<&'a ContainerInfo> {
     let stems = [("kafka", NodeKind::Broker), ("broker", NodeKind::Broker), ("zookeeper", NodeKind::ZooKeeper)];
     let (number, kind) = stems.into_iter().find_map(|(stem, kind)| Some((name.strip_prefix(stem)?, kind)))?;
     let ids: Vec<i32> = lab.cluster.ids(kind).filter(|_| !lab.config().docker && !lab.config().is_bare()).collect();

@@ -51,7 +51,7 @@ pub(super) fn delete_container_files(lab: &mut Lab, container: &Container, wipe:
     delete_files(lab, container.host, container.service(), is_data_lost);
 }
 
-/// Deletes the named volumes of a project that no container uses.
+/// Deletes a project's data that no container uses, except in bind mounts and external volumes.
 pub(super) fn remove_unused(lab: &mut Lab, origin: &(Source, Project)) {
     for service in &origin.1.services {
         let is_removable = service.server().is_some_and(|server| server.persistence != Persistence::BindMount);

@@ -1,4 +1,4 @@
-//! Generates `README.txt`, which explains how to use the export and lists everything that could not be exported.
+//! Generates `README.txt`, which explains how to use the export and lists what could not be exported.
 
 use super::{
     brokers::{Node, broker_ids},

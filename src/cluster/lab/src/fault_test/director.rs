@@ -4,7 +4,7 @@ use super::{
     TestOutput, TestSpec,
     cluster_state::{ClusterState, metadata},
     injector::{CLIENTS, cut, signal_ledger},
-    requirements::{single_partition, why_unassigned, why_unwritable},
+    requirements::{why_single_partition, why_unassigned, why_unwritable},
     scenario::{CONSUMERS, Condition, Step},
     setup::bootstrap,
     supervisor::{RESTART_DELAY_MS, Supervisor},
@@ -68,8 +68,8 @@ impl Director {
             let (deadline, requests) =
                 *self.wait.get_or_insert_with(|| (now.plus_millis(cx.longest_wait_ms(step)), cx.produce_requests));
             let is_over = match step {
-                Step::Await(condition, _) => cx.holds(condition, requests),
-                Step::OutlastDelivery(_) => cx.holds(Condition::JobsFinished, requests),
+                Step::Await(condition, _) => cx.is_met(condition, requests),
+                Step::OutlastDelivery(_) => cx.is_met(Condition::JobsFinished, requests),
                 _ => false,
             };
             if !is_over && now < deadline {
@@ -116,7 +116,7 @@ impl Director {
                 self.finding = why_unwritable(cx.lab, broker).map(|reason| (Violation::Unavailable, now, reason));
             }
             Step::CheckLoadDistribution => {
-                let reason = why_unassigned(cx.cluster).or_else(|| single_partition(cx.lab, cx.cluster, spec));
+                let reason = why_unassigned(cx.cluster).or_else(|| why_single_partition(cx.lab, cx.cluster, spec));
                 self.finding = reason.map(|reason| (Violation::NotShared, now, reason));
             }
             Step::Heal if cx.lab.has_faults() => {
@@ -155,7 +155,7 @@ impl ScenarioContext<'_> {
         }
     }
 
-    fn holds(&self, condition: Condition, earlier_requests: u64) -> bool {
+    fn is_met(&self, condition: Condition, earlier_requests: u64) -> bool {
         let (lab, are_jobs_finished) = (&*self.lab, self.supervisor.are_jobs_finished(self.spec));
         match condition {
             Condition::Processing => !self.processing_calls().is_empty(),

@@ -91,22 +91,22 @@ impl Injector {
 
     pub(super) fn observe(&mut self, lab: &Lab, supervisor: &Supervisor, event: &TraceEvent) {
         let active = self.active.as_mut().map(|(index, next)| (&mut self.injected[*index], next));
-        let is_on = |fault: &Injection, id| fault.request.is_some_and(|request| request.connection == id);
+        let uses_connection = |fault: &Injection, id| fault.request.is_some_and(|request| request.connection == id);
         match (event, active) {
             (TraceEvent::Closed { at, connection }, Some((fault, next)))
-                if fault.plan.action == FaultAction::HoldResponses && is_on(fault, *connection) =>
+                if fault.plan.action == FaultAction::HoldResponses && uses_connection(fault, *connection) =>
             {
                 *next = *at;
             }
             (TraceEvent::Sent { connection, from, to, frame, .. }, active) => {
                 let Some(execution) = supervisor.execution_of(*from) else {
-                    let is_answer = |fault: &Injection| {
+                    let is_early_response = |fault: &Injection| {
                         let is_early = lab.now() < fault.at.plus_millis(REPLICATION_MS);
-                        fault.plan.action == FaultAction::LoseAcknowledgement && is_early && is_on(fault, *connection)
+                        fault.plan.action == FaultAction::LoseAcknowledgement && is_early && uses_connection(fault, *connection)
                     };
                     active
                         .into_iter()
-                        .filter(|(fault, _)| is_answer(fault))
+                        .filter(|(fault, _)| is_early_response(fault))
                         .for_each(|(fault, _)| fault.request = None);
                     return;
                 };
@@ -128,11 +128,11 @@ impl Injector {
     pub(super) fn trigger(&mut self, lab: &Lab, supervisor: &Supervisor, execution: usize, request: Option<Request>) {
         let process = &supervisor.executions[execution];
         let trigger = Trigger { program: process.program, request: request.map(|request| request.api_key) };
-        let is_free = self.is_healthy() && self.triggered.is_empty();
+        let can_disturb_cluster = self.is_healthy() && self.triggered.is_empty();
         let count = self.counts.entry(trigger).or_default();
         *count += 1;
         let is_due = |fault: &PlannedFault| {
-            let is_possible = if fault.action.is_on_program() { !process.was_signalled } else { is_free };
+            let is_possible = if fault.action.is_on_program() { !process.was_signalled } else { can_disturb_cluster };
             fault.trigger == trigger && fault.occurrence <= *count && is_possible
         };
         if let Some(index) = self.planned.iter().position(is_due) {

@@ -33,7 +33,7 @@ pub(super) fn why_unassigned(cluster: &ClusterState) -> Option<String> {
 
 /// Checks that the records can reach several partitions. A few distinct keys may share one by chance, so only a single
 /// key fails.
-pub(super) fn single_partition(lab: &Lab, cluster: &ClusterState, spec: &TestSpec) -> Option<String> {
+pub(super) fn why_single_partition(lab: &Lab, cluster: &ClusterState, spec: &TestSpec) -> Option<String> {
     let topic = cluster.sources(spec).into_iter().find(|topic| {
         let mut partitions_and_keys = BTreeSet::new();
         read_committed(lab, topic, |record| _ = partitions_and_keys.insert((record.partition, record.key.clone())));

@@ -35,7 +35,7 @@ pub(super) struct BaselineBehavior {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum End {
     Drained,
-    /// This execution failed once too often.
+    /// The execution with this index failed, and the run tolerates no more failures.
     Crashed(usize),
     /// It reached the limit of time or of events.
     Limit,
@@ -65,7 +65,7 @@ pub(super) struct Run {
     pub(super) last_activity: Time,
     /// When a fault was last active, or input was still to come.
     pub(super) last_disturbance: Time,
-    /// Whether a record is waiting, if that was looked up since the last write or commit.
+    /// Whether an unprocessed record can still be delivered. This is a cache, which each write or commit clears.
     pub(super) has_waiting_records: Option<bool>,
     pub(super) longest_pause_ms: u64,
     last_progress: Time,

@@ -1,4 +1,4 @@
-//! Directed scenarios: sequences of faults that aim at one guarantee, in windows that random timing misses.
+//! Directed scenarios: sequences of faults that each test one guarantee, with timing that random faults rarely produce.
 
 use super::{TestInput, TestOutput, TestSpec};
 use serde::{Deserialize, Serialize};

@@ -44,7 +44,7 @@ pub(super) enum FaultAction {
 }
 
 impl FaultAction {
-    /// Whether it acts on the programs and not on what they talk to.
+    /// Whether it acts on the programs, and not on the cluster or the ledger.
     pub(super) fn is_on_program(self) -> bool {
         matches!(self, FaultAction::KillProgram | FaultAction::StopProgram | FaultAction::AddInstance)
     }
@@ -81,7 +81,7 @@ fn draw_one(spec: &TestSpec, brokers: u32, baseline: &TriggerCounts, rng: &mut R
         LoseAcknowledgement, Outage, StopBroker, StopProgram,
     };
     // The possible actions, and the chance out of 4 that the trigger is a request rather than a returning call.
-    let (actions, by_request): (&[FaultAction], u64) = match pick(rng, &spec.faults)? {
+    let (actions, request_chance): (&[FaultAction], u64) = match pick(rng, &spec.faults)? {
         TestFault::Crash => (&[KillProgram], 1),
         TestFault::Rebalance => (&[StopProgram, AddInstance], 0),
         TestFault::Broker => (&[KillBroker, StopBroker, CutPower, IsolateBroker], 3),
@@ -100,7 +100,7 @@ fn draw_one(spec: &TestSpec, brokers: u32, baseline: &TriggerCounts, rng: &mut R
             |trigger: &Trigger| trigger.request.is_some() == is_request && is_target(&spec.programs[trigger.program]);
         baseline.iter().filter(|(trigger, _)| fits(trigger)).map(|(trigger, count)| (*trigger, *count)).collect()
     };
-    let requests = if rng.chance(by_request, 4) { triggers(true) } else { Vec::new() };
+    let requests = if rng.chance(request_chance, 4) { triggers(true) } else { Vec::new() };
     let (trigger, count) = pick(rng, &requests).or_else(|| pick(rng, &triggers(false)))?;
     let delay_us = match action {
         // Before the request arrives, while it is replicated, or after it was acknowledged.

@@ -28,7 +28,7 @@ pub(super) struct Execution {
     /// Whether the test stopped or killed it.
     pub(super) was_signalled: bool,
     pub(super) stderr: Vec<u8>,
-    /// The number of its last call that did something.
+    /// The number of the last call in its trace.
     last_call: Option<u64>,
     last_poll: Option<Time>,
 }
@@ -201,7 +201,7 @@ impl Supervisor {
         }
     }
 
-    /// Looks at the running processes, and returns one whose call has just returned after doing something.
+    /// Returns a running execution whose trace has a new call since the last check. Also updates `last_poll`.
     pub(super) fn take_returned(&mut self, lab: &Lab) -> Option<usize> {
         self.instances.iter().filter_map(|instance| instance.running).find(|index| {
             let execution = &mut self.executions[*index];

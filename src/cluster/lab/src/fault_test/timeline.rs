@@ -172,7 +172,7 @@ impl<'a> Timeline<'a> {
             });
         }
         if !events.is_empty() {
-            events.extend(self.bad_ending(execution).or_else(|| self.acknowledgement(execution)));
+            events.extend(self.unclean_exit(execution).or_else(|| self.acknowledgement(execution)));
             events.extend(self.failed_delivery(execution));
         }
         events
@@ -197,7 +197,7 @@ impl<'a> Timeline<'a> {
     }
 
     /// The exit of an execution that left records unsent, or raised an exception.
-    fn bad_ending(self, execution: usize) -> Option<RunEvent> {
+    fn unclean_exit(self, execution: usize) -> Option<RunEvent> {
         let process = &self.run.supervisor.executions[execution];
         let (ending, (at, _), program) =
             (process.status.as_ref()?.ending.as_ref()?, process.exit?, self.execution_name(execution));

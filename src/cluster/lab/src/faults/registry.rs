@@ -1,4 +1,4 @@
-//! Faults of the Schema Registry, which is a process on the laptop and not a node.
+//! Faults of the Schema Registry, which is a process on the laptop or in a container, not a node.
 
 use super::execute::{describe_node_action, describe_state};
 use crate::{

@@ -1,6 +1,6 @@
 //! Starts, stops and signals units. A stop is a job that continues even if its `systemctl` is interrupted.
 //!
-//! A node's unit acts through the `fault` command, so that both have the same history.
+//! A node's unit acts through the `fault` command, so that `systemctl stop` is recorded like `fault stop`.
 
 use super::{
     Reply, services,
@@ -96,7 +96,7 @@ pub(super) fn exited(lab: &mut Lab, pid: Pid) {
     }
 }
 
-/// Makes the world stop at the next restart or timeout.
+/// Sets the world's alarm for the next service restart or stop timeout.
 pub(super) fn set_alarm(lab: &mut Lab) {
     let restarts = lab.hosts.services.iter().filter_map(|service| service.restart_at);
     let next = restarts.chain(lab.hosts.jobs.iter().filter_map(|job| job.kill_at)).min();

@@ -21,7 +21,7 @@ pub const DISK_BUDGET_BYTES: u64 = 1_200_000_000;
 const SPARE_BYTES: u64 = 1 << 20;
 
 /// Whether a file is exempt from the disk budget: all are, except `.log` files outside internal topics. A broker must
-/// be able to write these even to start deleting a topic.
+/// be able to write the exempt files even to start deleting a topic.
 pub(super) fn is_exempt_from_budget(path: &str) -> bool {
     !path.ends_with(".log") || path.contains("/__")
 }

@@ -152,7 +152,7 @@ pub(super) struct PartitionLedger {
     pub(super) evicted: (u64, i64),
     pub(super) sent: SentBatches,
     /// The arrival order and base offset of each producer's most recently acknowledged batches, by process and producer
-    /// id. The producers of one process have no order among each other.
+    /// id. There is no ordering guarantee between two producers in one process.
     recent: OrderedMap<(Pid, i64), VecDeque<(u64, i64)>>,
     next_number: u64,
     /// The offset up to which the leader's log has been scanned.

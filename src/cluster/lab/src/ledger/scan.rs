@@ -105,8 +105,8 @@ impl PartitionLedger {
     fn record_in_log(&mut self, header: &BatchHeader) {
         let epoch = Some(header.partition_leader_epoch);
         self.acked_batches.update_range((header.base_offset, 0)..=(header.base_offset, u64::MAX), |_, batch| {
-            let is_seen_first = batch.crc == header.crc && batch.epoch.is_none();
-            is_seen_first.then(|| Arc::new(AcknowledgedBatch { epoch, ..AcknowledgedBatch::clone(batch) }))
+            let needs_epoch = batch.crc == header.crc && batch.epoch.is_none();
+            needs_epoch.then(|| Arc::new(AcknowledgedBatch { epoch, ..AcknowledgedBatch::clone(batch) }))
         });
         let Some(sent) = self.sent_mut(header.crc).filter(|sent| !sent.log_offsets.contains(&header.base_offset))
         else {

@@ -118,7 +118,7 @@ fn is_wanted(client: &Client, (resource_type, name): &resources::Resource) -> bo
     }
 }
 
-/// Restates a refused producer ID as the lack of Write on the producer's topic, since Write on any topic allows one.
+/// Reports a denied `InitProducerId` as missing Write on the producer's topic, since Write on any topic would allow it.
 fn write_for_idempotence(
     lab: Sources<'_>,
     at: Time,

@@ -46,7 +46,7 @@ pub(crate) fn causes(lab: &Lab, pid: Pid, at: Time) -> Option<Vec<Report>> {
     let principal = principal_of(attempt.principal.as_deref().unwrap_or_default());
     let denied = attempt.accesses.iter().filter(|row| !row.is_allowed && row.at_us <= until_us);
     let mut named: Vec<AclRow> = Vec::new();
-    for row in denied.filter(|row| is_noticed(client, access_of(&principal, row), row)).take(MAX_DENIALS) {
+    for row in denied.filter(|row| can_cause_error(client, access_of(&principal, row), row)).take(MAX_DENIALS) {
         let acl = row.acl.clone().unwrap_or_else(|| missing_acl(&client.role, &access_of(&principal, row)));
         if named.contains(&acl) {
             continue;
@@ -67,7 +67,7 @@ pub(crate) fn causes(lab: &Lab, pid: Pid, at: Time) -> Option<Vec<Report>> {
 }
 
 /// Whether a denial can cause an error. A resource that is left out of a list does so only if the command asks about it.
-fn is_noticed(client: &Client, access: ottla_security::acl::Access<'_>, row: &Access) -> bool {
+fn can_cause_error(client: &Client, access: ottla_security::acl::Access<'_>, row: &Access) -> bool {
     !row.is_silent || in_command(&client.command, access.resource_type).is_some()
 }
 

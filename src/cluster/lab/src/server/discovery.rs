@@ -22,7 +22,7 @@ const MAX_BACKOFF_MS: u64 = 8000;
 /// The result of handling an input.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Progress {
-    /// Nothing yet.
+    /// The discovery has no result yet.
     Nothing,
     /// The connection to this port failed or was closed.
     Unreachable(u16),

@@ -22,7 +22,7 @@ const MAX_CAUSES: usize = 10;
 pub(super) struct Chain<'a> {
     pub(super) lab: &'a Lab,
     pub(super) log: EventLog<'a>,
-    /// The partition in question.
+    /// The partition that the problem is about.
     pub(super) partition: Option<PartitionKey>,
     /// A setting that would have prevented the problem.
     pub(super) suggestion: Option<&'static str>,

@@ -16,20 +16,20 @@ const REPLICATION_FACTOR: usize = 3;
 const PARTITION_CHOICES: [(usize, &str); 2] = [(3, "partitions=3"), (6, "partitions=6")];
 
 impl Chain<'_> {
-    /// Suggests a setting for records that were lost when `leader` was elected without them at `since_us`.
+    /// Suggests a setting for records that were lost when `leader` was elected without them at `elected_us`.
     pub(super) fn suggest_against_loss(
         &self,
         topic_partition: &PartitionKey,
         details: EntryDetails,
         leader: i32,
-        since_us: u64,
+        elected_us: u64,
     ) -> Option<&'static str> {
         let is_acks_all = details.acks == -1;
         if details.node == Some(leader) {
             return self.suggest_more_replicas(topic_partition).filter(|_| is_acks_all);
         }
         let image = views::metadata(self.lab)?;
-        let election = self.last_change(topic_partition, since_us, |change| change.leader == Some(leader))?;
+        let election = self.last_change(topic_partition, elected_us, |change| change.leader == Some(leader))?;
         if election.isr_before.contains(&leader) {
             // With `acks=all`, a leader elected from the ISR would have had every acknowledged record.
             return (!is_acks_all).then_some("acks=all");

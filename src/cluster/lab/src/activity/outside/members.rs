@@ -173,7 +173,7 @@ impl Outside {
             owners.extend(assigned_partitions(member).map(|topic_partition| (topic_partition, letter)));
         }
         let history = self.groups.get_mut(id)?;
-        let sentences = [msg!(event_group_rebalanced, group = id)].into_iter().chain(moves(&history.owners, &owners));
+        let sentences = [msg!(event_group_rebalanced, group = id)].into_iter().chain(describe_moves(&history.owners, &owners));
         let text = Vec::from_iter(sentences).join(". ");
         (history.generation, history.rebalanced_at, history.owners) = (generation, now, owners);
         let cause_id = history.cause.take().map(|(_, line)| line);
@@ -202,7 +202,7 @@ impl Outside {
 }
 
 /// Describes the partitions that have a new owner.
-fn moves(before: &OrderedMap<PartitionKey, char>, after: &OrderedMap<PartitionKey, char>) -> Vec<String> {
+fn describe_moves(before: &OrderedMap<PartitionKey, char>, after: &OrderedMap<PartitionKey, char>) -> Vec<String> {
     if before == after {
         return vec![msg!(event_no_partition_moved).to_owned()];
     }

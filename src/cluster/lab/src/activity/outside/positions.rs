@@ -1,7 +1,7 @@
 //! The offsets that real consumers fetch from.
 //!
-//! A Fetch request names no group or member, so it is matched by `client.id` and partition. If several consumers fit and their offsets
-//! differ, the position is unknown.
+//! A Fetch request names no group or member, so it is matched by `client.id` and partition. If several consumers fit and their
+//! offsets differ, the position is unknown.
 
 use super::{
     Outside,

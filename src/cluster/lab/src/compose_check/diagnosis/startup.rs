@@ -111,7 +111,7 @@ fn mention(message: &str, key: &str) -> Option<usize> {
     })
 }
 
-/// Whether a KRaft node of Kafka 3 has properties that 3.9 accepts and 4.3 does not.
+/// Whether a KRaft node with a Kafka 3 image, which Ottla runs as 4.3, has properties that 3.9 accepts and 4.3 does not.
 fn is_refused_only_by_newer(trial: &Trial, node: &KafkaNode<'_>) -> bool {
     let properties = node.server.properties.iter().map(|(key, it)| (key.clone(), it.value.clone())).collect();
     let accepts = |version| ottla_shell::validate_server(version, &properties).is_ok();

@@ -18,7 +18,7 @@ impl Finding {
     }
 }
 
-/// Finds a host port that is published twice, also by services that Ottla skips.
+/// Finds a host port that is published twice, including by services that Ottla skips.
 pub(super) fn port_clash(trial: &Trial) -> Option<Finding> {
     let services = trial.project.services.iter().filter(|it| it.server().is_some() || has_idle_container(it));
     let ports: Vec<(&Service, &PublishedPort)> =
