@@ -41,6 +41,7 @@ export class Search {
   #settings;
   #manual;
   #courseTerms;
+  #coursePhrases;
 
   /** @param {import('./pages.js').Index} index */
   constructor(index) {
@@ -52,6 +53,7 @@ export class Search {
     this.#language = new Language(index.synonyms, [...subjects, ...notes], [...prose, ...textsOf(index.manual)]);
     this.#manual = new ManualSearch(index.manual, this.#language);
     this.#courseTerms = new Set(this.#language.terms([...subjects, ...notes, ...prose].join(' ')));
+    this.#coursePhrases = new Set(this.#pages.flatMap(({ hit, questions = [] }) => [hit.title, ...questions]).map(phrase));
     this.#ranker = new Ranker(this.#pages, this.#language);
     this.#settings = new Set(index.lessons.flatMap((lesson) => lesson.settings));
   }
@@ -87,7 +89,7 @@ export class Search {
 
   /**
    * Adds the manual's results. Most queries are about Kafka, so they come last, or second if the query matches a section's title.
-   * They come first if it mentions Ottla or has a word that the course lacks.
+   * They come first if it mentions Ottla or has a word that the course lacks, unless it is a page's own title or question.
    * @param {Group[]} groups
    * @param {string} query
    * @returns {Group[]}
@@ -95,7 +97,8 @@ export class Search {
   #withManual(groups, query) {
     const { hits, matchesTitle } = this.#manual.find(query, GROUP_SIZE);
     const isAboutOttla = this.#language.terms(query).some((term) => term === 'ottla' || !this.#courseTerms.has(term));
-    const at = isAboutOttla && this.#pagesNamed(query).length === 0 ? 0 : matchesTitle ? 1 : groups.length;
+    const namesPage = this.#coursePhrases.has(phrase(query)) || this.#pagesNamed(query).length > 0;
+    const at = isAboutOttla && !namesPage ? 0 : matchesTitle ? 1 : groups.length;
     return [...groups.slice(0, at), { kind: 'manual', hits }, ...groups.slice(at)];
   }
 
