@@ -34,7 +34,8 @@ test('every pointer in a message is a link to a page of the manual', async (t) =
   assert.deepEqual(await page.evaluate(linksInScripts, [url + await built('shared/manual-links.js'), text]), addresses);
 
   await type(page, 1, 'coproc a');
-  const [manual] = await Promise.all([page.waitForEvent('popup'), page.locator('.terminal-error a').click()]);
+  const refusal = page.locator('.terminal-row', { hasText: 'coproc is not supported' });
+  const [manual] = await Promise.all([page.waitForEvent('popup'), refusal.getByRole('link').click()]);
   await manual.getByRole('heading', { level: 1, name: 'Differences from Kafka' }).waitFor();
   assert.deepEqual(errors, []);
 });
