@@ -136,6 +136,25 @@ const SIZES = {
   wide: { viewport: { width: 1920, height: 1000 }, colorScheme: 'dark' },
 };
 
+test('the headings of a figure with 33 columns do not overlap', ONLY_WHOLE, async (t) => {
+  const prepare = (page) => page.route('**/lessons/offsets*.json', async (route) => {
+    const lesson = await (await route.fetch()).text();
+    await route.fulfill({ contentType: 'application/json', body: lesson.replaceAll('--count 9 --rate 0', '--count 72 --rate 0') });
+  });
+  const { page } = await openExperiment(t, 'offsets', { prepare });
+  for (const [name, { viewport }] of Object.entries(SIZES)) {
+    await page.setViewportSize(viewport);
+    await shot(page, `experiment-dense-${name}`);
+    const edges = await page.locator('.run-ticks li:visible').evaluateAll((all) => all.flatMap((tick) => {
+      const text = new Range();
+      text.selectNodeContents(tick);
+      return [text.getBoundingClientRect().left, text.getBoundingClientRect().right];
+    }));
+    assert.deepEqual(edges, edges.toSorted((a, b) => a - b), name);
+    assert.equal(edges.length, 2 * 7);
+  }
+});
+
 for (const id of WHOLE ? EXPERIMENTS : ['rebalance']) {
   test(`${id} fits each screen at the ends of its sliders`, async (t) => {
     const { page, errors } = await openExperiment(t, id);

@@ -8,6 +8,8 @@ import { hue, letter, rich } from './text.js';
 
 /** The word of a label such as "offset 3". A narrow column shows only the number. */
 const WORD = /^\D+ (?=\d+$)/;
+/** With more columns than this, their headings would overlap side by side. */
+const MAX_FULL_HEADINGS = 12;
 
 /**
  * The position of a range on the axis, as fractions of its length.
@@ -59,12 +61,13 @@ function marker(session, figure) {
  */
 export function drawFigure(session, figure) {
   const { caption, is_timeline, ticks, marks, rows } = figure;
-  const tick = (/** @type {[number, string]} */ [at, text]) => h('li', { class: /\d/.test(text) ? undefined : 'is-name', style: place(figure, at, is_timeline ? at : at + 1) },
+  const tick = (/** @type {[number, string]} */ [at, text]) => h('li', { class: is_timeline || WORD.test(text) ? undefined : 'is-name', style: place(figure, at, is_timeline ? at : at + 1) },
     h('span', {}, WORD.exec(text)?.[0]), text.replace(WORD, ''));
   const mark = (/** @type {[number, string]} */ [at, text], /** @type {number} */ index) => (
     h('div', { class: `run-mark${at > figure.length / 2 ? ' is-late' : ''}`, style: `${place(figure, at)}; --line-number: ${index}` }, h('span', {}, text)));
   const isBare = rows.length === 1 && rows[0].frames.length > 0;
-  return h('figure', { class: `run-card run-figure${is_timeline ? ' is-timeline' : ''}${isBare ? ' is-bare' : ''}`, style: `--marks: ${marks.length}` },
+  const isDense = !is_timeline && ticks.length > MAX_FULL_HEADINGS;
+  return h('figure', { class: `run-card run-figure${is_timeline ? ' is-timeline' : ''}${isBare ? ' is-bare' : ''}${isDense ? ' is-dense' : ''}`, style: `--marks: ${marks.length}` },
     h('div', { class: 'run-rows' },
       h('div', { class: 'run-moments' }, marker(session, figure), marks.map(mark)),
       ticks.length > 0 && h('ol', { class: 'run-ticks' }, ticks.map(tick)),

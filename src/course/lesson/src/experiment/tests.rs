@@ -78,6 +78,18 @@ fn each_figure_shows_what_its_totals_count() {
 }
 
 #[test]
+fn a_figure_that_would_omit_records_is_refused() {
+    let run = |count: u32| {
+        let mut experiment = experiment("offsets");
+        experiment.script = experiment.script.replace("--count 9", &format!("--count {count}"));
+        ExperimentRunner::new(experiment).run(&[0, 0])
+    };
+    // Four of every nine records go to the last partition.
+    assert!(tones(&run(72).unwrap()).ends_with(&format!(" {}a", "f".repeat(32))));
+    assert!(run(81).unwrap_err().to_string().contains("at most 32 records per partition"));
+}
+
+#[test]
 fn the_link_replays_the_run_and_the_lab_counts_the_same_loss() {
     let link = Link::parse(&outcome("acks", &["1", "2", "7"]).link).unwrap();
     let lab = Lab::replay(&link.journal).unwrap();

@@ -7,7 +7,7 @@ mod windows;
 
 use super::ExperimentError;
 use crate::{Facts, comparison::SyntaxError, measure::check_arguments};
-use ottla_lab::{ObservedRecord, protocol::ReplicaStrip};
+use ottla_lab::{ObservedRecord, protocol::{MAX_CELLS, ReplicaStrip}};
 use ottla_world::Time;
 use serde::Serialize;
 
@@ -112,7 +112,12 @@ impl Figure {
         let name = words.next().unwrap_or_default();
         let count = words.next().map_or(Some(0), |word| word.parse().ok().filter(|count| *count <= MAX_COLUMNS));
         let count = count.ok_or_else(|| SyntaxError::Arguments(text.to_owned(), form))?;
-        draw(FigureInput { name, count, ..input })
+        let input = FigureInput { name, count, ..input };
+        if matches!(kind, Some("offsets" | "replicas")) && input.has_hidden_records() {
+            let problem = format!("{text:?} draws at most {MAX_CELLS} records per partition; produce fewer");
+            return Err(ExperimentError::Invalid(problem));
+        }
+        draw(input)
             .filter(|figure| figure.length > 0)
             .ok_or_else(|| ExperimentError::Invalid(format!("the run has nothing to draw for {text:?}")))
     }
@@ -161,6 +166,12 @@ impl<'a> FigureInput<'a> {
     fn log(self, broker: i32, partition: i32) -> Option<&'a ReplicaStrip> {
         let broker = self.facts.view.brokers.iter().find(|card| card.id == broker)?;
         broker.replicas.iter().find(|log| log.topic == self.name && log.partition == partition)
+    }
+
+    /// Whether a log of the topic is longer than the part that the lab's view has. Its older records would look lost.
+    fn has_hidden_records(self) -> bool {
+        let mut logs = self.facts.view.brokers.iter().flat_map(|card| &card.replicas);
+        logs.any(|log| log.topic == self.name && log.log_end_offset - log.log_start_offset > MAX_CELLS as i64)
     }
 
     /// The acknowledged records of the topic, in order.
