@@ -9,7 +9,7 @@ export type ExperimentOutcome = {
  */
 measures: Array<string>,
 /**
- * The sentences that fit, each with its index. `lesson check` proves that there is one.
+ * The explanations whose conditions this run meets, each with its index. `lesson check` requires exactly one.
  */
 sentences: Array<[number, string]>,
 /**

@@ -66,7 +66,7 @@ sweep: string | null,
  */
 measure: Array<ExperimentMeasure>,
 /**
- * The explanations, of which exactly one fits each run.
+ * The explanations. Each run must meet the conditions of exactly one.
  */
 sentence: Array<ExperimentSentence>,
 /**
@@ -120,7 +120,7 @@ inserts: Array<string> | null,
  */
 initial: string,
 /**
- * Whether it is dragged in the figure. Each value is then the number of columns before it.
+ * Whether the control is a marker that the learner drags in the figure. Its value is the number of columns before it.
  */
 in_figure: boolean, };
 

@@ -51,7 +51,8 @@ impl Lab {
         let mut commands: Vec<_> = detached.map(|info| (0, start(info))).collect();
         for run in running {
             let Some(line) = run.line.filter(|line| lines.remove(line)) else { continue };
-            let command = without_finished_commands(self.command_text(line).unwrap_or(&run.command).trim_end(), &run.command);
+            let command =
+                without_finished_commands(self.command_text(line).unwrap_or(&run.command).trim_end(), &run.command);
             let directory = self.working_directory(run.terminal).replace('\'', r"'\''");
             let cd = if directory.is_empty() { String::new() } else { format!("cd '/{directory}'; ") };
             commands.push((run.terminal, cd + &command));

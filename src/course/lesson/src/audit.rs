@@ -108,7 +108,9 @@ impl ExpectedText<'_> {
                 return Some(format!("its condition does not hold: {reason}"));
             };
             if compares_values && !condition.unusual && !condition.values.iter().map(|(usual, _)| usual).eq(values) {
-                return Some(format!("its placeholders have the values {values:?}; write each as {{{{VALUE: measure}}}}"));
+                return Some(format!(
+                    "its placeholders have the values {values:?}; write each as {{{{VALUE: measure}}}}"
+                ));
             }
         }
         let (place, scene) = self.place.as_ref()?;

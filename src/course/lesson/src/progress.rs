@@ -151,10 +151,13 @@ impl Progress {
     pub(crate) fn leftovers(&mut self, context: JudgeContext<'_>, status: Option<&TaskStatus>) -> Leftovers {
         let leftover = Event::Detour { step: self.step(), is_leftover: true };
         let is_recorded = self.0.iter().any(|(_, event)| *event == leftover);
-        let refused =
-            status.filter(|status| status.mistake.is_some()).and_then(|status| context.tasks.get(status.number as usize));
+        let refused = status
+            .filter(|status| status.mistake.is_some())
+            .and_then(|status| context.tasks.get(status.number as usize));
         if !refused.is_some_and(|task| self.with_attempts(context, task, |attempts| task.can_undo(attempts))) {
-            return match refused.is_some_and(|task| self.with_attempts(context, task, |attempts| task.is_blocked(attempts))) {
+            return match refused
+                .is_some_and(|task| self.with_attempts(context, task, |attempts| task.is_blocked(attempts)))
+            {
                 true => Leftovers::Blocking,
                 false if is_recorded => Leftovers::Remaining,
                 false => Leftovers::None,
@@ -368,8 +371,10 @@ fn may_change_cluster(lab: &Lab, action: &Action) -> bool {
         Action::Program(run) if only_reads(lab, run) || is_without_effect(lab, run) => false,
         // A consumer changes its group, and a program without Kafka requests may change the ledger or ZooKeeper.
         Action::Program(run) => {
-            let is_admin =
-                lab.activity().behavior(run.pid).is_some_and(|behavior| behavior.consumer.is_none() && !behavior.apis.is_empty());
+            let is_admin = lab
+                .activity()
+                .behavior(run.pid)
+                .is_some_and(|behavior| behavior.consumer.is_none() && !behavior.apis.is_empty());
             run.connected.is_some() && (!is_admin || changes_cluster(lab, run))
         }
         Action::Line(line) => lab.command_line(line.number).is_none(),

@@ -243,7 +243,8 @@ impl Session {
             Some(cause) => (*cause < status.step).then_some(*cause),
             None if status.is_stuck => status.go_back_to.filter(|_| {
                 // Offer an earlier step only if this step's commands were typed as written. Otherwise they are the likelier cause.
-                let mut done = self.tasks.iter().take(self.next_task() as usize).filter(|task| task.step == status.step);
+                let mut done =
+                    self.tasks.iter().take(self.next_task() as usize).filter(|task| task.step == status.step);
                 done.all(|task| task.code().is_some() || self.progress.suspects_earlier_step(task, lab))
             }),
             None => status.go_back_to.filter(|_| {

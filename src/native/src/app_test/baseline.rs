@@ -85,7 +85,9 @@ impl Baseline {
     /// Derives the expected output from the run without faults.
     pub fn expect(&mut self, test: &Test, recording: &Recording) {
         let mut known = BTreeSet::new();
-        let is_new = |output: &&Output| known.insert((output.topic.clone(), Part::Both.of(output), self.matcher.sources(output)));
+        let is_new = |output: &&Output| {
+            known.insert((output.topic.clone(), Part::Both.of(output), self.matcher.sources(output)))
+        };
         self.tally = self.matcher.tally(&recording.outputs.iter().filter(is_new).cloned().collect::<Vec<_>>());
         self.required = self.tally.clone();
         // A topic outside `--output` is required only if records go there instead of to an output topic, as dead letters do.
@@ -114,8 +116,9 @@ impl Baseline {
 
     /// The first of these records that has output in this topic, or in any.
     pub fn first_with_writes(&self, mut records: Range<usize>, topic: Option<&str>) -> Option<usize> {
-        records
-            .find(|record| self.tally.topics(*record).any(|name| name != RESULTS && topic.is_none_or(|topic| topic == name)))
+        records.find(|record| {
+            self.tally.topics(*record).any(|name| name != RESULTS && topic.is_none_or(|topic| topic == name))
+        })
     }
 
     /// A topic that a record has reached, although it did not without faults.
@@ -136,7 +139,8 @@ impl Baseline {
     /// Fails if records lack output because the application got stuck, and not because it filters them.
     fn check_finished(&self, test: &Test, recording: &Recording) -> Result<(), TestError> {
         let seen = &recording.seen;
-        let is_unfinished = |record: &usize| !self.tally.counts.contains_key(record) && !seen.offsets.is_passed(*record);
+        let is_unfinished =
+            |record: &usize| !self.tally.counts.contains_key(record) && !seen.offsets.is_passed(*record);
         let unfinished: Vec<usize> = (0..test.input.records.len()).filter(is_unfinished).collect();
         let is_stuck = |record: &usize| !(1..RETRY_DELIVERIES).contains(&seen.pace.deliveries(*record));
         match unfinished.first() {

@@ -54,7 +54,8 @@ struct Candidate<'o> {
 impl Candidate<'_> {
     fn table(&self, width: usize, total: usize) -> Option<Table> {
         let [rows, columns] = &self.coordinates;
-        let source = |signature: &Signature| Some((signature.clone(), rows.get(signature)? * width + columns.get(signature)?));
+        let source =
+            |signature: &Signature| Some((signature.clone(), rows.get(signature)? * width + columns.get(signature)?));
         let table: Table = self.signatures.iter().map(source).collect::<Option<_>>()?;
         let records: BTreeSet<_> = table.values().filter(|record| **record < total).collect();
         (records.len() == table.len()).then_some(table)

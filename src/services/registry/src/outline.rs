@@ -87,7 +87,8 @@ mod tests {
     #[test]
     fn an_outline_has_short_types_and_defaults() {
         let order = parse_outline(ORDER).unwrap();
-        let fields: Vec<_> = order.fields.iter().map(|field| (&*field.name, &*field.kind, field.default.as_deref())).collect();
+        let fields: Vec<_> =
+            order.fields.iter().map(|field| (&*field.name, &*field.kind, field.default.as_deref())).collect();
         assert_eq!(fields, [("price", "long", None), ("note", "null | string", Some("null"))]);
         assert_eq!(order.name, "shop.Order");
         assert_eq!(parse_outline(r#"{"type": "array", "items": "int"}"#).unwrap().name, "array<int>");

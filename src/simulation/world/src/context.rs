@@ -261,7 +261,10 @@ impl<'a> Context<'a> {
         let is_container = |host| resolver.has_networks() && self.containers.for_host(host).is_some();
         match resolver.container_host() {
             Some(own) => hosts.any(|host| host == own),
-            None => hosts.any(|host| !is_container(host)) || self.ports.get(&port).is_some_and(|target| is_container(target.0)),
+            None => {
+                hosts.any(|host| !is_container(host))
+                    || self.ports.get(&port).is_some_and(|target| is_container(target.0))
+            }
         }
     }
 

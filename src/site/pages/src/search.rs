@@ -78,7 +78,9 @@ fn passages(block: &Block) -> Vec<String> {
         Block::Predict { question, because, .. } => vec![question.replace('`', ""), because.replace('`', "")],
         Block::Remember(text) => vec![text.clone()],
         Block::Step(step) => vec![step.name.clone()],
-        Block::Challenge(brief) => brief.requirements.iter().map(|requirement| requirement.text.replace('`', "")).collect(),
+        Block::Challenge(brief) => {
+            brief.requirements.iter().map(|requirement| requirement.text.replace('`', "")).collect()
+        }
         Block::Objective(_)
         | Block::Reference(_)
         | Block::Check(_)

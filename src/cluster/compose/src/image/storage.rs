@@ -23,7 +23,8 @@ pub(super) fn apply_mounts(script: &mut Script<'_>) -> Result<(), ComposeError> 
     let found: Vec<Persistence> = directories.iter().map(|directory| persistence(script, directory)).collect();
     // ZooKeeper needs both of its directories, so the one that is lost first decides.
     let least_durable_first = [Persistence::Container, Persistence::NamedVolume, Persistence::BindMount];
-    script.server.persistence = least_durable_first.into_iter().find(|it| found.contains(it)).unwrap_or(Persistence::Container);
+    script.server.persistence =
+        least_durable_first.into_iter().find(|it| found.contains(it)).unwrap_or(Persistence::Container);
     if let Some(directory) = directories.first() {
         locate_data(script, directory);
     }

@@ -211,7 +211,8 @@ impl Trial {
                 it.inter_broker().is_some_and(|listener| listener.advertised.as_ref() == Some(address))
             })
         };
-        let listener_fits_location = advertised.first().map(is_inter_broker) == Some(attempt.location != ClientLocation::Host);
+        let listener_fits_location =
+            advertised.first().map(is_inter_broker) == Some(attempt.location != ClientLocation::Host);
         (steps.into_iter().filter(|has_passed| *has_passed).count(), host_fits_location, listener_fits_location)
     }
 }

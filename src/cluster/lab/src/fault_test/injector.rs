@@ -102,7 +102,9 @@ impl Injector {
                 let Some(execution) = supervisor.execution_of(*from) else {
                     let is_early_response = |fault: &Injection| {
                         let is_early = lab.now() < fault.at.plus_millis(REPLICATION_MS);
-                        fault.plan.action == FaultAction::LoseAcknowledgement && is_early && uses_connection(fault, *connection)
+                        fault.plan.action == FaultAction::LoseAcknowledgement
+                            && is_early
+                            && uses_connection(fault, *connection)
                     };
                     active
                         .into_iter()

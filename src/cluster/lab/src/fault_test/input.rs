@@ -96,7 +96,8 @@ pub struct InputRecord {
 impl TestInput {
     /// The records in the order in which they arrive. A repeated record comes again two records later, or at the end.
     pub fn generate(&self) -> Vec<InputRecord> {
-        let repeated_after = |n: u32| self.repeated.iter().copied().filter(move |first| (first + 2).min(self.records) == n);
+        let repeated_after =
+            |n: u32| self.repeated.iter().copied().filter(move |first| (first + 2).min(self.records) == n);
         (1..=self.records).flat_map(|n| std::iter::once(n).chain(repeated_after(n))).map(|n| self.record(n)).collect()
     }
 

@@ -189,8 +189,8 @@ impl ServerLog {
     /// Logs the errors of a broker whose `broker.id` is in use.
     pub(super) fn duplicate_id(&mut self, cx: &mut Context<'_>, duplicate: DuplicateBrokerId) {
         let is_kafka_2_8 = self.version == KafkaVersion::V2_8;
-        let [owner, session] =
-            [duplicate.owner, duplicate.session].map(|id| if is_kafka_2_8 { id.to_string() } else { format!("{id:#x}") });
+        let [owner, session] = [duplicate.owner, duplicate.session]
+            .map(|id| if is_kafka_2_8 { id.to_string() } else { format!("{id:#x}") });
         let text = format!(
             "Error while creating ephemeral at /brokers/ids/{{id}}, node already exists and owner '{owner}' does not match \
              current session '{session}'"

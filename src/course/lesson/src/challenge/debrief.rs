@@ -43,8 +43,9 @@ impl Challenge {
         let found = specs.iter().zip(&scripts).map(|(spec, script)| {
             let mut evidence = Evidence::default();
             (evidence.text, evidence.command) = (spec.text.clone(), spec.command.clone());
-            evidence.lines =
-                Regex::new(&spec.shows).map(|pattern| excerpts(&lab.take_output(script).0, &pattern)).unwrap_or_default();
+            evidence.lines = Regex::new(&spec.shows)
+                .map(|pattern| excerpts(&lab.take_output(script).0, &pattern))
+                .unwrap_or_default();
             evidence
         });
         found.collect()

@@ -53,7 +53,10 @@ impl Incident {
 
 impl Cause {
     pub(super) fn accepted_statements(&self) -> Vec<String> {
-        let pairs = self.statements.iter().flat_map(|accepted| accepted.components.iter().map(move |name| (name, &accepted.faults)));
+        let pairs = self
+            .statements
+            .iter()
+            .flat_map(|accepted| accepted.components.iter().map(move |name| (name, &accepted.faults)));
         pairs.flat_map(|(name, faults)| faults.iter().map(move |fault| statement(name, fault))).collect()
     }
 }

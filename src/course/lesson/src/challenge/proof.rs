@@ -201,5 +201,8 @@ fn missing_symptoms(challenge: &Challenge, lab: &Lab) -> Vec<String> {
     let silent = dashboard.panels.first().filter(|panel| incident.threshold().is_some() && !panel.is_firing);
     let alert = silent.map(|panel| format!("the alert does not fire: {} is {}", panel.title, panel.value));
     let unseen = challenge.evidence(lab).into_iter().filter(|evidence| evidence.lines.is_empty());
-    alert.into_iter().chain(unseen.map(|evidence| format!("`{}` does not show its evidence", evidence.command))).collect()
+    alert
+        .into_iter()
+        .chain(unseen.map(|evidence| format!("`{}` does not show its evidence", evidence.command)))
+        .collect()
 }

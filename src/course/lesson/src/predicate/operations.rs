@@ -84,7 +84,8 @@ mod tests {
     #[test]
     fn verdicts_before_and_after_the_steps() {
         let row = |when, before, after| Row { when, before, after };
-        let (below, broker_2_pending) = ("UnderReplicatedPartitions is 0, which is below 1.", "Broker 2 has not restarted yet.");
+        let (below, broker_2_pending) =
+            ("UnderReplicatedPartitions is 0, which is below 1.", "Broker 2 has not restarted yet.");
         let broker_3_pending = "Broker 3 has not restarted yet.";
         check(
             &[
@@ -95,7 +96,11 @@ mod tests {
             ],
             &[
                 row(r#"{ metric_at_least = { name = "UnderReplicatedPartitions", value = 1 } }"#, below, "done"),
-                row(r#"{ metric_at_least = { name = "UnderReplicatedPartitions", value = 1, node = 2 } }"#, below, below),
+                row(
+                    r#"{ metric_at_least = { name = "UnderReplicatedPartitions", value = 1, node = 2 } }"#,
+                    below,
+                    below,
+                ),
                 row("{ broker_restarted = { broker = 2 } }", broker_2_pending, "done"),
                 row("{ broker_restarted = { broker = 3 } }", broker_3_pending, broker_3_pending),
             ],

@@ -203,7 +203,9 @@ fn processed_at(lab: &Lab, run: &ProgramRun) -> Option<Time> {
 }
 
 fn reads_terminal(lab: &Lab, run: &ProgramRun) -> bool {
-    lab.running().get(run.terminal as usize).is_some_and(|running| running.as_ref().is_some_and(|program| program.reads))
+    lab.running()
+        .get(run.terminal as usize)
+        .is_some_and(|running| running.as_ref().is_some_and(|program| program.reads))
 }
 
 /// Whether a program that edits files (an editor, `tee` or `sed -i`) has exited.

@@ -103,7 +103,10 @@ fn is_record(lab: &Lab, id: ActionId, line: &TypedLine) -> bool {
         Action::Program(run) if run.terminal == line.terminal => Some(run),
         _ => None,
     });
-    programs.next_back().and_then(|run| lab.activity().behavior(run.pid)).is_some_and(|behavior| behavior.producer.is_some())
+    programs
+        .next_back()
+        .and_then(|run| lab.activity().behavior(run.pid))
+        .is_some_and(|behavior| behavior.producer.is_some())
 }
 
 /// Whether a command may have changed a file or the shell, which the next attempt may rely on. Any unfamiliar one may have.

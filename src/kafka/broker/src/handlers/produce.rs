@@ -214,8 +214,13 @@ impl Broker {
             true => Verification::Needed(guard),
             false => Verification::Off,
         };
-        let info =
-            partition.log.append_within(cx.disk(), records.clone(), epoch_and_time, (AppendOrigin::Client, verification), limits);
+        let info = partition.log.append_within(
+            cx.disk(),
+            records.clone(),
+            epoch_and_time,
+            (AppendOrigin::Client, verification),
+            limits,
+        );
         let info = match info {
             Ok(info) => info,
             Err(error) => {

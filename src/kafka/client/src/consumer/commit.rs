@@ -145,10 +145,11 @@ impl Consumer {
             return self.complete_commit(cx, commit, Some((error, false)));
         }
         if !self.ensure_coordinator(cx) {
-            let failure = match self.network.authentication_error(None).or(self.coordinator.authorization_error.as_ref()) {
-                Some(error) => (error.clone(), false),
-                None => (JavaError::from_error_code(ErrorCode::CoordinatorNotAvailable, None), true),
-            };
+            let failure =
+                match self.network.authentication_error(None).or(self.coordinator.authorization_error.as_ref()) {
+                    Some(error) => (error.clone(), false),
+                    None => (JavaError::from_error_code(ErrorCode::CoordinatorNotAvailable, None), true),
+                };
             return self.complete_commit(cx, commit, Some(failure));
         }
         let Some(node) = self.coordinator.node.clone() else { return };
@@ -213,7 +214,8 @@ impl Consumer {
             };
             return self.complete_commit(cx, commit, Some(failure));
         }
-        let failure = (!unauthorized_topics.is_empty()).then(|| (self.report_unauthorized_topics(&unauthorized_topics), false));
+        let failure =
+            (!unauthorized_topics.is_empty()).then(|| (self.report_unauthorized_topics(&unauthorized_topics), false));
         self.complete_commit(cx, commit, failure);
     }
 

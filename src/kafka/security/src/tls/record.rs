@@ -164,9 +164,10 @@ impl TlsRecord {
     pub fn decode(frame: &[u8]) -> Option<TlsRecord> {
         let library = if tls_record_size(frame)? == OPENSSL_HELLO { TlsLibrary::OpenSsl } else { TlsLibrary::Java };
         Some(match frame.get(4 + MARKER.len()..)? {
-            &[0, tls_1_2, tls_1_3] => {
-                TlsRecord::ClientHello { versions: TlsVersions { has_1_2: tls_1_2 == 1, has_1_3: tls_1_3 == 1 }, library }
-            }
+            &[0, tls_1_2, tls_1_3] => TlsRecord::ClientHello {
+                versions: TlsVersions { has_1_2: tls_1_2 == 1, has_1_3: tls_1_3 == 1 },
+                library,
+            },
             [1, is_1_3, has_key, requests_certificate, rest @ ..] => {
                 let mut rest = rest;
                 let chain = get_chain(&mut rest)?;

@@ -99,7 +99,8 @@ impl ExampleRecord<'_> {
     /// The cause if the application fetched the record again after a restart, and committed past it without writing its output,
     /// although no further fault occurred.
     fn ignored_redelivery(self, commit: usize, offset: i64) -> Option<Cause> {
-        let (restart, _) = self.incidents().rfind(|(at, _)| *at < commit).filter(|(_, incident)| **incident == Incident::Restarted)?;
+        let (restart, _) =
+            self.incidents().rfind(|(at, _)| *at < commit).filter(|(_, incident)| **incident == Incident::Restarted)?;
         let is_redelivered = self.fetches().any(|at| at < restart) && self.fetches().any(|at| at > restart);
         let is_undisturbed = self.recording.bad_record.is_none() && self.ending_after(commit).is_none();
         (is_redelivered && is_undisturbed && self.writes().all(|(at, _)| at < restart)).then(|| {
@@ -153,7 +154,9 @@ impl ExampleRecord<'_> {
             _ if is_exiting => (msg!(test_mistake_exit, offset, partition, offsets), msg!(test_fix_exit), COMMITS),
             Some(Incident::Terminated) => (mistake, msg!(test_fix_shutdown), COMMITS),
             Some(Incident::SecondJoined) => (mistake, msg!(test_fix_rebalance), COMMITS),
-            Some(Incident::BadRecord { .. }) if self.incidents().all(|(_, incident)| !matches!(incident, Incident::Exited(_))) => {
+            Some(Incident::BadRecord { .. })
+                if self.incidents().all(|(_, incident)| !matches!(incident, Incident::Exited(_))) =>
+            {
                 (msg!(test_mistake_batch, offset, partition, offsets), msg!(test_fix_batch), DEAD_LETTERS)
             }
             _ if self.topic() == RESULTS => (mistake, msg!(test_fix_store), AT_LEAST_ONCE),

@@ -63,8 +63,12 @@ impl<'a> ExampleRecord<'a> {
         recording: &'a Recording,
         affected: &'a BTreeMap<usize, String>,
     ) -> Option<ExampleRecord<'a>> {
-        let written =
-            recording.seen.writes().flat_map(|write| &write.records).filter(|record| affected.contains_key(record)).min();
+        let written = recording
+            .seen
+            .writes()
+            .flat_map(|write| &write.records)
+            .filter(|record| affected.contains_key(record))
+            .min();
         let after_bad = recording.bad_record.and_then(|bad| {
             affected.range(bad..).map(|(record, _)| record).find(|record| partition_of(**record) == partition_of(bad))
         });
@@ -106,7 +110,8 @@ impl<'a> ExampleRecord<'a> {
     }
 
     fn incidents(self) -> impl DoubleEndedIterator<Item = (usize, &'a Incident)> {
-        self.events().filter_map(|(at, event)| if let Event::Incident(incident) = event { Some((at, incident)) } else { None })
+        self.events()
+            .filter_map(|(at, event)| if let Event::Incident(incident) = event { Some((at, incident)) } else { None })
     }
 
     /// The commits past the record, each as its index in the history and the committed offset.
@@ -122,7 +127,9 @@ impl<'a> ExampleRecord<'a> {
     /// The offsets of the affected records of the partition that are below `end`.
     fn affected_offsets(self, end: i64) -> Vec<i64> {
         let all = self.recording.seen.offsets.in_partition(self.partition);
-        all.filter(|(record, offset)| self.affected.contains_key(record) && *offset < end).map(|(_, offset)| offset).collect()
+        all.filter(|(record, offset)| self.affected.contains_key(record) && *offset < end)
+            .map(|(_, offset)| offset)
+            .collect()
     }
 }
 

@@ -16,7 +16,8 @@ impl Run<'_> {
         let outputs: Vec<Output> = stored.chain(self.results.iter().cloned()).collect();
         if outputs != self.outputs {
             let tally = self.baseline.matcher.tally(&outputs);
-            let output_count = |outputs: &[Output]| outputs.iter().filter(|output| self.test.is_output(&output.topic)).count();
+            let output_count =
+                |outputs: &[Output]| outputs.iter().filter(|output| self.test.is_output(&output.topic)).count();
             // While no output matches an input record, any new record in an output topic counts as progress.
             if tally.counts.len() > self.tally.counts.len()
                 || (tally.counts.is_empty() && output_count(&outputs) > output_count(&self.outputs))

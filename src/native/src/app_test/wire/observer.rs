@@ -123,7 +123,8 @@ impl Observer {
     }
 
     fn on_fetched(&mut self, connection: ConnectionId, response: &FetchResponse, decoder: Decoder<'_>) {
-        let topics = response.responses.iter().filter(|topic| decoder.topic(&topic.topic, topic.topic_id) == self.offsets.input);
+        let topics =
+            response.responses.iter().filter(|topic| decoder.topic(&topic.topic, topic.topic_id) == self.offsets.input);
         for row in topics.flat_map(|topic| &topic.partitions) {
             let batches = Batches::new(row.records.clone().unwrap_or_default()).map_while(Result::ok);
             let (Some(last), partition) = (batches.last(), row.partition_index) else { continue };
@@ -139,7 +140,8 @@ impl Observer {
         let mut is_lost = false;
         for event in &mut self.history[events] {
             let Event::Produced(write) = event else { continue };
-            let topics = response.responses.iter().filter(|topic| decoder.topic(&topic.name, topic.topic_id) == write.topic);
+            let topics =
+                response.responses.iter().filter(|topic| decoder.topic(&topic.name, topic.topic_id) == write.topic);
             let row = topics.flat_map(|topic| &topic.partition_responses).find(|row| row.index == write.partition);
             write.outcome = match row.map(|row| ErrorCode::from_code(row.error_code)) {
                 Some(ErrorCode::None) if self.loses_acknowledgement && !write.records.is_empty() => {
@@ -210,6 +212,8 @@ impl Observer {
     }
 
     pub fn incidents(&self) -> impl Iterator<Item = &Incident> {
-        self.history.iter().filter_map(|event| if let Event::Incident(incident) = event { Some(incident) } else { None })
+        self.history
+            .iter()
+            .filter_map(|event| if let Event::Incident(incident) = event { Some(incident) } else { None })
     }
 }

@@ -36,7 +36,8 @@ impl ComposeFile {
         let absolute = std::path::absolute(path).map_err(failed)?;
         let directory = absolute.parent().unwrap_or(&absolute);
         let mut inputs = ComposeInputs::default();
-        let name = directory.canonicalize().ok().and_then(|path| Some(path.file_name()?.to_string_lossy().into_owned()));
+        let name =
+            directory.canonicalize().ok().and_then(|path| Some(path.file_name()?.to_string_lossy().into_owned()));
         inputs.directory_name = name.unwrap_or_default();
         let variables =
             std::env::vars_os().filter_map(|(name, value)| name.into_string().ok().zip(value.into_string().ok()));
@@ -100,9 +101,14 @@ impl ComposeFile {
     /// The variables of the environment that give a server a password.
     fn secret_variables(&self, detector: &Detector) -> Vec<&String> {
         let Ok(project) = ottla_compose::parse(&self.bytes, &self.inputs) else { return Vec::new() };
-        let settings = project.services.iter().filter(|service| service.server().is_some()).flat_map(|service| &service.environment);
-        let secrets: Vec<_> =
-            settings.filter(|setting| detector.secret_name(&format!("{}={}", setting.name, setting.value)).is_some()).collect();
+        let settings = project
+            .services
+            .iter()
+            .filter(|service| service.server().is_some())
+            .flat_map(|service| &service.environment);
+        let secrets: Vec<_> = settings
+            .filter(|setting| detector.secret_name(&format!("{}={}", setting.name, setting.value)).is_some())
+            .collect();
         let used = self.inputs.variables.iter().filter(|(name, _)| project.used_variables.contains(name));
         let is_secret = |value: &str| !value.is_empty() && secrets.iter().any(|secret| secret.value.contains(value));
         used.filter(|(_, value)| is_secret(value)).map(|(name, _)| name).collect()

@@ -44,7 +44,10 @@ pub(super) fn json(mut report: ComposeReport) -> String {
 
 /// The skipped services and the notes.
 pub(super) fn remarks(report: &ComposeReport) -> String {
-    let skipped = report.skipped.iter().map(|skipped| msg!(cli_compose_skipped, service = skipped.service, reason = skipped.reason));
+    let skipped = report
+        .skipped
+        .iter()
+        .map(|skipped| msg!(cli_compose_skipped, service = skipped.service, reason = skipped.reason));
     let notes = report.notes.iter().map(|note| match note.line {
         Some(line) => msg!(cli_compose_note_at, line, text = note.text),
         None => msg!(cli_compose_note, text = note.text),

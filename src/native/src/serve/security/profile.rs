@@ -98,7 +98,9 @@ impl Profile {
         }
         let absolute = |file: &PathBuf| path::absolute(file).unwrap_or_else(|_| file.clone());
         let chosen = if options.sasl_mechanisms.is_empty() { &self.mechanisms } else { &options.sasl_mechanisms };
-        let is_enabled = |name: &&str| protocol.has_sasl() && (chosen.is_empty() || chosen.iter().any(|mechanism| mechanism == name));
+        let is_enabled = |name: &&str| {
+            protocol.has_sasl() && (chosen.is_empty() || chosen.iter().any(|mechanism| mechanism == name))
+        };
         self.mechanisms = MECHANISMS.into_iter().filter(is_enabled).map(str::to_owned).collect();
         self.users_file = options.users_file.as_ref().map(absolute).or(self.users_file).filter(|_| protocol.has_sasl());
         if !options.ssl_keystore.is_empty() || options.example_certificates.is_some() {

@@ -169,7 +169,9 @@ impl Process for Curl {
             Input::Signal(signal) => cx.exit(128 + signal.number()),
             input => {
                 let transfer = self.transfer.as_mut();
-                if let Some(code) = transfer.and_then(|transfer| transfer.handle(cx, &self.options, &self.content, &input)) {
+                if let Some(code) =
+                    transfer.and_then(|transfer| transfer.handle(cx, &self.options, &self.content, &input))
+                {
                     self.advance(cx, code);
                 }
             }

@@ -141,7 +141,10 @@ impl AbstractHerder {
             self.statuses.get(&job).ok_or_else(|| not_found(format!("Status for connector {name} not found")))?;
         let tasks = self.statuses.tasks(name).filter(|_| request.include_tasks);
         let all = [(job, status)].into_iter().chain(tasks.map(|(id, status)| (Job::Task(id.clone()), status)));
-        Ok(all.filter(|(_, status)| !request.only_failed || status.state == ConnectState::Failed).map(|(job, _)| job).collect())
+        Ok(all
+            .filter(|(_, status)| !request.only_failed || status.state == ConnectState::Failed)
+            .map(|(job, _)| job)
+            .collect())
     }
 
     /// Turns a PATCH request into the configuration to store.

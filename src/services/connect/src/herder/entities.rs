@@ -102,8 +102,9 @@ fn job_status(job: &Job, status: &Status, is_restarting: bool) -> Json {
 }
 
 pub(super) fn offsets(offsets: &[ConnectorOffset]) -> Json {
-    let entry =
-        |entry: &ConnectorOffset| object([("partition", hash_map(&entry.partition)), ("offset", hash_map(&entry.offset))]);
+    let entry = |entry: &ConnectorOffset| {
+        object([("partition", hash_map(&entry.partition)), ("offset", hash_map(&entry.offset))])
+    };
     object([("offsets", Json::Array(offsets.iter().map(entry).collect()))])
 }
 

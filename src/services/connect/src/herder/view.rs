@@ -27,7 +27,9 @@ impl Herder {
             id: setting("group.id"),
             generation: -1,
             is_rebalancing: true,
-            internal_topics: ["config", "offset", "status"].map(|kind| setting(&format!("{kind}.storage.topic"))).into(),
+            internal_topics: ["config", "offset", "status"]
+                .map(|kind| setting(&format!("{kind}.storage.topic")))
+                .into(),
             ..WorkerGroup::default()
         };
         if let Some(Kind::Distributed(herder)) = self.running().map(|herder| &herder.kind) {

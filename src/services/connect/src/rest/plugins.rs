@@ -27,10 +27,13 @@ fn list(herder: &AbstractHerder, connectors_only: bool) -> Json {
     let info = |class: &str, kind: &str, version: &str| {
         object([("class", class.into()), ("type", kind.into()), ("version", version.into())])
     };
-    let connectors = herder.config.plugins().connectors().map(|plugin| info(plugin.class, type_name(plugin.kind), plugin.version()));
+    let connectors =
+        herder.config.plugins().connectors().map(|plugin| info(plugin.class, type_name(plugin.kind), plugin.version()));
     let others = PluginKind::ALL.into_iter().filter(|_| !connectors_only).flat_map(plugins::list);
     let others = others.filter(|plugin| herder.config.plugins().is_listed(&plugin.class));
-    Json::Array(connectors.chain(others.map(|plugin| info(&plugin.class, plugin.kind.name(), plugin.version()))).collect())
+    Json::Array(
+        connectors.chain(others.map(|plugin| info(&plugin.class, plugin.kind.name(), plugin.version()))).collect(),
+    )
 }
 
 fn validate(tool: &Tool<'_, '_>, herder: &AbstractHerder, plugin: &str, bytes: &[u8]) -> Result<Json, JavaError> {

@@ -179,8 +179,10 @@ impl Pipeline {
 
     /// The stages that a value passes, in order.
     pub fn stages(&self, kind: ConnectorType) -> Vec<TaskStage> {
-        let stage =
-            |stage: &TransformationStage| TaskStage { class: stage.plugin().class.clone(), alias: Some(stage.alias().into()) };
+        let stage = |stage: &TransformationStage| TaskStage {
+            class: stage.plugin().class.clone(),
+            alias: Some(stage.alias().into()),
+        };
         let mut stages: Vec<_> = self.transforms.stages().iter().map(stage).collect();
         let index = if kind == ConnectorType::Sink { 0 } else { stages.len() };
         stages.insert(index, TaskStage { class: self.value.plugin().class.clone(), alias: None });

@@ -37,7 +37,9 @@ impl TopicAdmin {
                     self.admin.call(tool.cx, AdminRequest::CreateTopics { topics, validate_only: false });
                     continue;
                 }
-                Ok(AdminResponse::TopicsCreated(results)) => results.into_values().try_for_each(|result| result.map(drop)),
+                Ok(AdminResponse::TopicsCreated(results)) => {
+                    results.into_values().try_for_each(|result| result.map(drop))
+                }
                 result => result.map(drop),
             };
             self.is_waiting = false;

@@ -69,7 +69,8 @@ pub fn motions(before: &ClusterSnapshot, now: &ClusterSnapshot) -> Vec<Motion> {
             let sole = sole_producer(now, &topic.name);
             for (index, cell) in written.filter(|cell| new_offsets.contains(&cell.offset)).enumerate() {
                 let producer = cell.writer.or(sole);
-                motions.extend(producer.map(|producer| Motion { producer: Some(producer), ..motion(cell.offset, index) }));
+                motions
+                    .extend(producer.map(|producer| Motion { producer: Some(producer), ..motion(cell.offset, index) }));
             }
             let phase_of = |offset: i64| u32::from(new_offsets.contains(&offset));
             for id in row.replicas.iter().copied().filter(|id| *id != leader) {

@@ -104,7 +104,9 @@ impl State {
     /// Whether the chosen statement was checked, and was wrong.
     pub fn is_statement_refused(&self) -> bool {
         let incident = &self.challenge.incident;
-        incident.statement().is_some_and(|chosen| self.statements().contains(&chosen) && !incident.accepted.contains(&chosen))
+        incident
+            .statement()
+            .is_some_and(|chosen| self.statements().contains(&chosen) && !incident.accepted.contains(&chosen))
     }
 
     /// Whether the learner once fixed the open variant but harmed an application in doing so. The debrief revealed the
@@ -119,8 +121,11 @@ impl State {
     /// attempt shows the solution.
     pub(super) fn check_statement(&mut self) -> Vec<Effect> {
         self.challenge.incident.is_picking = false;
-        let new =
-            self.challenge.incident.statement().filter(|chosen| !self.statements().contains(chosen) && !self.is_cause_known());
+        let new = self
+            .challenge
+            .incident
+            .statement()
+            .filter(|chosen| !self.statements().contains(chosen) && !self.is_cause_known());
         let (Some(statement), Some(number), Some(progress)) =
             (new, self.challenge.number(), self.lesson_progress_mut())
         else {

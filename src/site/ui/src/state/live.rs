@@ -85,8 +85,9 @@ impl LiveModel {
         }
         let mut names = self.snapshot.topics.iter().map(|topic| &topic.name);
         if names.clone().all(|name| Some(name) != self.chosen_topic.as_ref()) {
-            let has_client =
-                |name: &&String| self.snapshot.clients.iter().any(|client| client.writes.contains(name) || reads(client, name));
+            let has_client = |name: &&String| {
+                self.snapshot.clients.iter().any(|client| client.writes.contains(name) || reads(client, name))
+            };
             self.chosen_topic = names.find(has_client).cloned();
         }
         // Remember the displayed group, so that a group that appears later does not replace it.
@@ -113,8 +114,8 @@ impl LiveModel {
     /// Whether there are no clients, groups or records, and no fault has been injected.
     pub fn is_unused(&self) -> bool {
         let mut replicas = self.snapshot.brokers.iter().flat_map(|broker| &broker.replicas);
-        let has_records =
-            replicas.any(|log| log.log_end_offset > 0 && self.snapshot.topics.iter().any(|topic| topic.name == log.topic));
+        let has_records = replicas
+            .any(|log| log.log_end_offset > 0 && self.snapshot.topics.iter().any(|topic| topic.name == log.topic));
         let had_faults = self.has_faults || self.events.iter().any(|event| event.tone == Tone::Fault);
         !has_records && !had_faults && self.snapshot.clients.is_empty() && self.snapshot.groups.is_empty()
     }
@@ -130,7 +131,11 @@ impl LiveModel {
         let Some(topic) = self.topic().map(|topic| &topic.name) else { return Vec::new() };
         let consumes = |group: &&GroupRow| {
             group.committed.iter().any(|(name, ..)| name == topic)
-                || self.snapshot.clients.iter().any(|client| client.group.as_ref() == Some(&group.id) && reads(client, topic))
+                || self
+                    .snapshot
+                    .clients
+                    .iter()
+                    .any(|client| client.group.as_ref() == Some(&group.id) && reads(client, topic))
         };
         self.snapshot.groups.iter().map(|group| &**group).filter(consumes).collect()
     }

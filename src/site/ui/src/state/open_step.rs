@@ -241,7 +241,8 @@ impl State {
         let Some(piece) = pieces.find(|piece| piece.is_task() && !self.step_progress().is_done(piece)) else {
             return Vec::new();
         };
-        let is_busy = |index: usize| self.terminals.all.get(index).is_some_and(|terminal| terminal.queue.running().is_some());
+        let is_busy =
+            |index: usize| self.terminals.all.get(index).is_some_and(|terminal| terminal.queue.running().is_some());
         let wanted = match piece.block {
             Block::Find { given: CommandHint::Words(_), .. } => self.task_terminal(),
             Block::Run { .. } | Block::Find { .. } => {

@@ -61,9 +61,9 @@ impl Shell {
             let value = condition.or();
             let has_extra_terms = condition.at < expanded.len();
             (
-                value.and_then(
-                    |value| if has_extra_terms { Err("syntax error in conditional expression".to_owned()) } else { Ok(value) },
-                ),
+                value.and_then(|value| {
+                    if has_extra_terms { Err("syntax error in conditional expression".to_owned()) } else { Ok(value) }
+                }),
                 condition.groups,
             )
         });

@@ -44,7 +44,10 @@ pub fn tr(args: &[String]) -> Parsed<Tr> {
     if args.operands.len() < min {
         let Some(last) = args.operands.last() else { return Err(usage("missing operand".to_owned())) };
         let operation = if delete { "deleting and squeezing repeats" } else { "translating" };
-        return Err(usage(format!("missing operand after {}\nTwo strings must be given when {operation}.", marked(last))));
+        return Err(usage(format!(
+            "missing operand after {}\nTwo strings must be given when {operation}.",
+            marked(last)
+        )));
     }
     let sets = args.operands.iter().map(|set| parts(set)).collect::<Result<Vec<_>, _>>();
     let sets = sets.map_err(|message| Failure::new(1, message))?;

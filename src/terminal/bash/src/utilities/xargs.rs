@@ -110,7 +110,8 @@ impl Xargs {
         };
         if let Some(placeholder) = placeholder {
             check_run_limit(words.len())?;
-            self.runs = words.iter().map(|word| run(fixed.iter().map(|a| a.replace(placeholder, word)).collect())).collect();
+            self.runs =
+                words.iter().map(|word| run(fixed.iter().map(|a| a.replace(placeholder, word)).collect())).collect();
             return Ok(());
         }
         let chunks: Vec<Vec<String>> = match (number('n')?, number('L')?) {

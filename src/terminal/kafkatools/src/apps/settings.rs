@@ -64,7 +64,9 @@ impl ClientSettings {
     /// The admin client's configuration: the producer's bootstrap and security settings.
     pub fn for_admin(&self) -> BTreeMap<String, String> {
         let mut config = self.for_client(ConfigKind::Producer, &[]);
-        config.retain(|name, _| ["bootstrap.", "security.", "sasl.", "ssl."].iter().any(|prefix| name.starts_with(prefix)));
+        config.retain(|name, _| {
+            ["bootstrap.", "security.", "sasl.", "ssl."].iter().any(|prefix| name.starts_with(prefix))
+        });
         config
     }
 }

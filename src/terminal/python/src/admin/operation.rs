@@ -30,7 +30,9 @@ impl Operation {
     pub fn start(request: AdminRequest, replaces_configs: bool, deadline: Time) -> (Operation, Step) {
         let resources = match &request {
             AdminRequest::DescribeConfigs { resources, .. } => resources.clone(),
-            AdminRequest::IncrementalAlterConfigs { changes, .. } => changes.iter().map(|(resource, _)| resource.clone()).collect(),
+            AdminRequest::IncrementalAlterConfigs { changes, .. } => {
+                changes.iter().map(|(resource, _)| resource.clone()).collect()
+            }
             _ => Vec::new(),
         };
         let error = check_brokers(&resources).err();

@@ -61,9 +61,9 @@ pub fn read(method: &str, args: Args<'_>) -> Result<AdminRequest, Exception> {
             let partitions = partitions(args.get(0))?.map(|entry| (entry.key(), offset_spec(entry.offset))).collect();
             AdminRequest::ListOffsets { partitions, read_committed: option }
         }
-        "delete_records" => {
-            AdminRequest::DeleteRecords { before: partitions(args.get(0))?.map(|entry| (entry.key(), entry.offset)).collect() }
-        }
+        "delete_records" => AdminRequest::DeleteRecords {
+            before: partitions(args.get(0))?.map(|entry| (entry.key(), entry.offset)).collect(),
+        },
         _ => return Err(Exception::unsupported(format!("AdminClient.{method}()"))),
     })
 }

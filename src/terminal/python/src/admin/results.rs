@@ -31,9 +31,11 @@ pub fn success(response: &AdminResponse, lookup: &AdminResponse) -> Value {
             result_entries(all, name, topic_error, |()| Value::None)
         }
         AdminResponse::TopicDescriptions(all) => result_entries(all, name, brief, |info| topic(info, lookup)),
-        AdminResponse::Cluster(cluster) => {
-            single(List(vec![text(&cluster.cluster_id), optional(cluster.controller.as_ref(), node), list(&cluster.nodes, node)]))
-        }
+        AdminResponse::Cluster(cluster) => single(List(vec![
+            text(&cluster.cluster_id),
+            optional(cluster.controller.as_ref(), node),
+            list(&cluster.nodes, node),
+        ])),
         AdminResponse::Configs(all) => {
             result_entries(all, resource, topic_error, |entries| list(entries, config_entry))
         }
@@ -110,7 +112,12 @@ fn topic(topic: &TopicDescription, cluster: &AdminResponse) -> Value {
     };
     let partitions = list(&topic.partitions, |partition| {
         let leader = optional(partition.leader.as_ref(), broker);
-        List(vec![Int(partition.partition.into()), leader, list(&partition.replicas, broker), list(&partition.isr, broker)])
+        List(vec![
+            Int(partition.partition.into()),
+            leader,
+            list(&partition.replicas, broker),
+            list(&partition.isr, broker),
+        ])
     });
     List(vec![text(&topic.name), Value::Bytes(topic.id.as_bytes().to_vec()), Bool(topic.is_internal), partitions])
 }

@@ -173,7 +173,8 @@ impl Outside {
             owners.extend(assigned_partitions(member).map(|topic_partition| (topic_partition, letter)));
         }
         let history = self.groups.get_mut(id)?;
-        let sentences = [msg!(event_group_rebalanced, group = id)].into_iter().chain(describe_moves(&history.owners, &owners));
+        let sentences =
+            [msg!(event_group_rebalanced, group = id)].into_iter().chain(describe_moves(&history.owners, &owners));
         let text = Vec::from_iter(sentences).join(". ");
         (history.generation, history.rebalanced_at, history.owners) = (generation, now, owners);
         let cause_id = history.cause.take().map(|(_, line)| line);

@@ -7,7 +7,10 @@ mod windows;
 
 use super::ExperimentError;
 use crate::{Facts, comparison::SyntaxError, measure::check_arguments};
-use ottla_lab::{ObservedRecord, protocol::{MAX_CELLS, ReplicaStrip}};
+use ottla_lab::{
+    ObservedRecord,
+    protocol::{MAX_CELLS, ReplicaStrip},
+};
 use ottla_world::Time;
 use serde::Serialize;
 

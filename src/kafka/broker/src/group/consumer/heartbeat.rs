@@ -255,8 +255,9 @@ fn updated_subscription(old: &Subscription, client_id: &str, r: &ConsumerGroupHe
 }
 
 fn is_subset(owned: &Partitions, assigned: &Owned) -> bool {
-    let is_present =
-        |topic: &Uuid, partition: &i32| assigned.get(topic).is_some_and(|partitions| partitions.contains_key(partition));
+    let is_present = |topic: &Uuid, partition: &i32| {
+        assigned.get(topic).is_some_and(|partitions| partitions.contains_key(partition))
+    };
     owned.iter().all(|(topic, partitions)| partitions.iter().all(|partition| is_present(topic, partition)))
 }
 

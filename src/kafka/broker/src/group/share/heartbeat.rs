@@ -110,8 +110,7 @@ impl ShareGroupUpdate<'_> {
         self.validate_sender(&id, r.member_epoch)?;
         let before = self.members.get(&id).cloned().unwrap_or_default();
         let topics = r.subscribed_topic_names.as_ref();
-        let topics: Option<BTreeSet<String>> =
-            topics.map(|names| names.iter().map(|name| name.to_string()).collect());
+        let topics: Option<BTreeSet<String>> = topics.map(|names| names.iter().map(|name| name.to_string()).collect());
         let is_full = topics.is_some();
         let metadata = MemberMetadata {
             rack_id: r.rack_id.as_ref().map(|rack| rack.to_string()).or(before.metadata.rack_id.clone()),

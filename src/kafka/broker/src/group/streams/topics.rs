@@ -114,8 +114,10 @@ impl<'a> Planner<'a> {
         let failure = |reason| {
             Failure::Invalid(format!("Failed to compute number of partitions for all repartition topics{reason}"))
         };
-        let mut repartition_sources = self.subtopologies.iter().flat_map(|subtopology| &subtopology.repartition_source_topics);
-        self.planned.extend(repartition_sources.clone().filter(|t| t.partitions != 0).map(|t| (t.name.as_str(), t.partitions)));
+        let mut repartition_sources =
+            self.subtopologies.iter().flat_map(|subtopology| &subtopology.repartition_source_topics);
+        self.planned
+            .extend(repartition_sources.clone().filter(|t| t.partitions != 0).map(|t| (t.name.as_str(), t.partitions)));
         let mut pending: Vec<&Subtopology> = self.subtopologies.iter().collect();
         while !pending.is_empty() {
             let before = pending.len();

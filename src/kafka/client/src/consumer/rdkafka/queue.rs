@@ -129,8 +129,10 @@ impl RdConsumer {
             return;
         }
         let is_unauthorized = matches!(&error, ConsumeError::Other(error) if error.is_authorization_error());
-        if let Some(reported) =
-            self.reported_authorization_errors.as_mut().filter(|_| is_unauthorized || matches!(error, ConsumeError::FetchRefused(..)))
+        if let Some(reported) = self
+            .reported_authorization_errors
+            .as_mut()
+            .filter(|_| is_unauthorized || matches!(error, ConsumeError::FetchRefused(..)))
         {
             if reported.contains(&error) {
                 return;

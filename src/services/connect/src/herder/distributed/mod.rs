@@ -218,7 +218,8 @@ impl DistributedHerder {
             ConfigUpdate::TargetState(name) => _ = updates.target_states.insert(name),
             ConfigUpdate::Restart(name, request) => {
                 let merged = updates.restarts.entry(name).or_insert(request);
-                *merged = std::cmp::max_by_key(*merged, request, |restart| (!restart.only_failed, restart.include_tasks));
+                *merged =
+                    std::cmp::max_by_key(*merged, request, |restart| (!restart.only_failed, restart.include_tasks));
             }
             ConfigUpdate::LoggerLevel(logger, level) => _ = base.loggers.set_level(&logger, &level, tool.cx.wall_ms()),
         }
@@ -267,7 +268,9 @@ impl DistributedHerder {
         result: Result<(), JavaError>,
     ) {
         match (purpose, result) {
-            (Purpose::Request { caller, reply, .. }, Ok(())) => base.replies.extend(reply.map(|reply| (caller, Ok(reply)))),
+            (Purpose::Request { caller, reply, .. }, Ok(())) => {
+                base.replies.extend(reply.map(|reply| (caller, Ok(reply))))
+            }
             (Purpose::Request { caller, failure, .. }, Err(error)) => {
                 self.steps.retain(|step| !matches!(step, Step::ModifyOffsets(other, ..) if *other == caller));
                 base.replies.push((caller, Err(connect_exception(failure).caused_by(error).into())));

@@ -80,7 +80,8 @@ impl DistributedHerder {
             base.delete_stale_statuses();
         }
         let assignment = self.coordinator.assignment().filter(|_| !self.coordinator.member.member_id().is_empty());
-        let is_current = assignment.is_some_and(|assignment| !assignment.has_failed && assignment.config_offset == base.state.offset);
+        let is_current = assignment
+            .is_some_and(|assignment| !assignment.has_failed && assignment.config_offset == base.state.offset);
         if is_current {
             // Outdated tasks must have stopped before their successors start.
             if self.apply_update(tool, base) {

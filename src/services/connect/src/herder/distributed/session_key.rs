@@ -65,7 +65,9 @@ impl DistributedHerder {
         let (status, message) = match (signature, &base.state.session_key) {
             _ if !self.is_sessioned() => return Ok(()),
             (None, _) => (400, "Internal request missing required signature".to_owned()),
-            (Some(signature), _) if signature.algorithm != ALGORITHM => (400, format!("Algorithm {} not available", signature.algorithm)),
+            (Some(signature), _) if signature.algorithm != ALGORITHM => {
+                (400, format!("Algorithm {} not available", signature.algorithm))
+            }
             (_, None) => {
                 let text = "This worker is still starting up and has not been able to read a session key from the config \
                             topic yet";

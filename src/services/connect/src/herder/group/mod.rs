@@ -132,7 +132,8 @@ impl WorkerCoordinator {
     pub fn lead(&mut self, cx: &mut Context<'_>, config: &ClusterConfigState, members: &BTreeMap<String, Bytes>) {
         let workers: BTreeMap<&String, WorkerState> =
             members.iter().map(|(member, bytes)| (member, WorkerState::decode(bytes).unwrap_or_default())).collect();
-        let jobs = |state: &WorkerState| state.assignment.iter().flat_map(|assignment| assignment.jobs.clone()).collect();
+        let jobs =
+            |state: &WorkerState| state.assignment.iter().flat_map(|assignment| assignment.jobs.clone()).collect();
         let current: Loads = workers.iter().map(|(member, state)| ((*member).clone(), jobs(state))).collect();
         let config_offset = workers.values().map(|state| state.config_offset).fold(config.offset, i64::max);
         let (has_failed, protocol) = (config_offset > config.offset, ConnectProtocol::parse(self.member.protocol()));

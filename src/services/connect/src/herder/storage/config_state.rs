@@ -91,7 +91,9 @@ impl ClusterConfigState {
 
     /// Whether the tasks must restart. They also do for a setting that only the connector has, such as a converter.
     pub fn task_configs_changed(&self, name: &str, tasks: &[ConfigMap]) -> bool {
-        self.connectors.get(name).is_some_and(|connector| connector.tasks != tasks || connector.applied.as_ref() != Some(&connector.config))
+        self.connectors
+            .get(name)
+            .is_some_and(|connector| connector.tasks != tasks || connector.applied.as_ref() != Some(&connector.config))
     }
 
     pub fn apply(&mut self, record: ConfigRecord) -> Option<ConfigUpdate> {

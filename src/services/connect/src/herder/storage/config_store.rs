@@ -92,7 +92,9 @@ impl<T> ConfigStore<T> {
                 TopicLogEvent::Sent { result: Ok(_), .. } => {}
                 TopicLogEvent::Sent { send, result: Err(error) } => {
                     let failed = self.writes.extract_if(.., |pending| pending.sends.contains(&send));
-                    events.extend(failed.map(|pending| ConfigStoreEvent::Written(pending.write.purpose, Err(error.clone()))));
+                    events.extend(
+                        failed.map(|pending| ConfigStoreEvent::Written(pending.write.purpose, Err(error.clone()))),
+                    );
                 }
                 TopicLogEvent::ReadToEnd(read) => {
                     let done = self.writes.extract_if(.., |pending| pending.read == read).next();

@@ -58,8 +58,9 @@ pub(super) fn validate(
             let key = config_key(client, &name);
             let parsed = key.map(|key| ConfigValue::parse(&name, key.ty, &value)).transpose();
             let parsed = parsed.map_err(|error| JavaError::config(error.to_string()))?;
-            let value =
-                parsed.filter(|parsed| matches!(parsed, ConfigValue::Password(_))).map_or(value, |parsed| parsed.to_java_text());
+            let value = parsed
+                .filter(|parsed| matches!(parsed, ConfigValue::Password(_)))
+                .map_or(value, |parsed| parsed.to_java_text());
             let refusal = format!(
                 "The '{}' policy does not allow '{name}' to be overridden in the connector configuration.",
                 policy(config)

@@ -76,7 +76,9 @@ impl SourceRequest {
                 let offsets = match &self.action {
                     OffsetsAction::Read => return Poll::Ready(Ok(OffsetsResponse::Offsets(stored.collect()))),
                     OffsetsAction::Alter(offsets) => offsets.clone(),
-                    OffsetsAction::Reset => stored.map(|entry| ConnectorOffset { offset: Value::Null, ..entry }).collect(),
+                    OffsetsAction::Reset => {
+                        stored.map(|entry| ConnectorOffset { offset: Value::Null, ..entry }).collect()
+                    }
                 };
                 offsets.iter().flat_map(|entry| [&entry.partition, &entry.offset]).try_for_each(check_format)?;
                 self.plugin.check_offsets(&self.config, &offsets)?;

@@ -76,7 +76,8 @@ impl Committer {
 
     /// The offsets of all partitions, or none if no partition has moved.
     fn uncommitted(&self) -> Offsets {
-        let has_moved = self.partitions.values().any(|progress| progress.current != progress.committed.unwrap_or(progress.initial));
+        let has_moved =
+            self.partitions.values().any(|progress| progress.current != progress.committed.unwrap_or(progress.initial));
         let partitions = self.partitions.iter().filter(|_| has_moved);
         partitions.map(|(partition, progress)| (partition.clone(), OffsetAndMetadata::new(progress.current))).collect()
     }

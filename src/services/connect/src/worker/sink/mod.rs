@@ -205,7 +205,8 @@ impl Runtime for WorkerSinkTask {
     }
 
     fn clients(&self) -> Clients<'_> {
-        let dead_letters = self.dead_letters.as_ref().map(|reporter| Clients::writing(&reporter.producer, &reporter.topic.name));
+        let dead_letters =
+            self.dead_letters.as_ref().map(|reporter| Clients::writing(&reporter.producer, &reporter.topic.name));
         Clients { consumer: Some(&self.consumer), ..dead_letters.unwrap_or_default() }
     }
 

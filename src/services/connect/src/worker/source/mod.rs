@@ -159,7 +159,8 @@ impl WorkerSourceTask {
             );
         }
         self.committer.acknowledge(send);
-        self.errors.handle(env, failure, trace, || source.map(|record| describe(&*self.task, &record)).unwrap_or_default())
+        self.errors
+            .handle(env, failure, trace, || source.map(|record| describe(&*self.task, &record)).unwrap_or_default())
     }
 
     fn poll_clients(&mut self, env: &mut Env<'_, '_, '_>) -> Result<(), JavaError> {

@@ -45,7 +45,8 @@ pub fn breadcrumb(lesson: Option<&str>, progress: &Progress, open_list: Callback
     ids.retain(|id| !ottla_prose::counts_as_challenge(id));
     let (total, done) = (ids.len(), progress.count_completed(ids.into_iter()));
     let challenge = lesson.filter(|id| ottla_prose::is_challenge(id)).and_then(course::LessonInfo::by_id);
-    let title = challenge.map_or_else(|| course::title(lesson.unwrap_or(course::SANDBOX)), |info| info.title.to_owned());
+    let title =
+        challenge.map_or_else(|| course::title(lesson.unwrap_or(course::SANDBOX)), |info| info.title.to_owned());
     html! {
         <nav class="breadcrumb" aria-label={msg!(nav_breadcrumb)}>
             if challenge.is_some() && !dom::is_embedded() {

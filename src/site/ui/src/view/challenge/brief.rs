@@ -83,7 +83,8 @@ fn alert(state: &State, brief: &ChallengeBrief, variant: &ChallengeVariant) -> O
     let dashboard = state.challenge.incident.dashboard.as_ref();
     let is_firing = dashboard.and_then(|dashboard| dashboard.panels.first()).is_none_or(|panel| panel.is_firing);
     let has_cleared = if alert.above.is_some() { !is_firing } else { variant.is_solved };
-    let since = dashboard.and_then(|dashboard| Some(msg!(incident_since, time = time_of_day(dashboard, dashboard.alert_us?, false))));
+    let since = dashboard
+        .and_then(|dashboard| Some(msg!(incident_since, time = time_of_day(dashboard, dashboard.alert_us?, false))));
     let since = if has_cleared { Some(msg!(incident_cleared).to_owned()) } else { since };
     Some(html! {
         <div class={classes!("brief-alert", has_cleared.then_some("is-cleared"))}>

@@ -66,7 +66,9 @@ fn describe_changes(changes: &[Change], summary: String) -> String {
     if sentences.len() > MAX_NAMED {
         sentences = vec![summary.clone()];
     }
-    let offline = changed().filter(|change| change.leader.is_none()).map(|change| format!("{}-{}", change.topic, change.partition));
+    let offline = changed()
+        .filter(|change| change.leader.is_none())
+        .map(|change| format!("{}-{}", change.topic, change.partition));
     let offline = Vec::from_iter(offline);
     match offline.len() {
         0 => {}

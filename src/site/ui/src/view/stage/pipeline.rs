@@ -105,7 +105,8 @@ fn totals(ledger: &OrderLedgerCard, topic: &str) -> (u64, u64) {
         return (ledger.entry_count, ledger.repeated);
     }
     let orders: Vec<&str> = ledger.entries.iter().filter(|entry| !is_other(entry)).map(|entry| &*entry.order).collect();
-    let is_first_repeat = |(at, order): &(usize, &&str)| orders[..*at].iter().filter(|other| other == order).count() == 1;
+    let is_first_repeat =
+        |(at, order): &(usize, &&str)| orders[..*at].iter().filter(|other| other == order).count() == 1;
     (orders.len() as u64, orders.iter().enumerate().filter(is_first_repeat).count() as u64)
 }
 

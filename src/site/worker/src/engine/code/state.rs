@@ -109,8 +109,8 @@ pub(super) fn to_json(engine: &mut Engine, known_digest: &str) -> String {
     let files = files(workspace, &on_disk);
     let digest = hash(&serde_json::to_string(&files).expect("files have no maps")).to_string();
     let files = (digest != known_digest).then_some(files);
-    let awaited =
-        nano::waiting(newest).map(|nano| AwaitedFile { path: nano.path, has_followers: nano.has_queued_commands(newest) });
+    let awaited = nano::waiting(newest)
+        .map(|nano| AwaitedFile { path: nano.path, has_followers: nano.has_queued_commands(newest) });
     let unwritable = workspace.drafts().filter(|(path, text)| check_write(newest, path, text).is_err());
     let session = engine.session.as_ref();
     let is_current =

@@ -99,7 +99,8 @@ fn sine(x: &BigDecimal, scale: usize) -> Option<BigDecimal> {
         let next = power.divide(&BigDecimal::from_int(2 * n * (2 * n + 1)), scale)?;
         Some((next.clone(), next))
     })?;
-    let odd = !half_turns.minus(&half_turns.divide(&BigDecimal::from_int(2), 0)?.times(&BigDecimal::from_int(2))?)?.is_zero();
+    let odd =
+        !half_turns.minus(&half_turns.divide(&BigDecimal::from_int(2), 0)?.times(&BigDecimal::from_int(2))?)?.is_zero();
     Some(if odd { sum.negated() } else { sum })
 }
 

@@ -271,7 +271,8 @@ fn with_values<'p>(
             let earlier: u64 = rows.iter().map(|row| total(row)).sum();
             earlier * values.len() as u64 + total(&values) * rows.len() as u64
         })?;
-        let extend_row = |row: &Vec<Json>| values.iter().map(|v| [std::slice::from_ref(v), row].concat()).collect::<Vec<_>>();
+        let extend_row =
+            |row: &Vec<Json>| values.iter().map(|v| [std::slice::from_ref(v), row].concat()).collect::<Vec<_>>();
         rows = rows.iter().flat_map(extend_row).collect();
     }
     for row in rows {

@@ -160,8 +160,9 @@ impl Program {
         for _ in 0..min {
             self.add(node)?;
         }
-        let split =
-            |body: usize, exit: usize| if lazy { Instruction::Split(exit, body) } else { Instruction::Split(body, exit) };
+        let split = |body: usize, exit: usize| {
+            if lazy { Instruction::Split(exit, body) } else { Instruction::Split(body, exit) }
+        };
         let Some(max) = max else {
             let start = self.push(Instruction::End)?;
             let progress_slot = node.may_be_empty().then_some(self.slots);

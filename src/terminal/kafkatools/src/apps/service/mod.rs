@@ -78,7 +78,9 @@ impl App for Service {
         log.summarize_if_due(tool, options);
         if has_failed {
             self.shut_down(tool, 1);
-        } else if self.exit_code.is_none() && self.traffic.as_ref().is_some_and(|traffic| traffic.is_finished(&self.options)) {
+        } else if self.exit_code.is_none()
+            && self.traffic.as_ref().is_some_and(|traffic| traffic.is_finished(&self.options))
+        {
             self.log.note(tool, ServiceEvent::Finished);
             self.shut_down(tool, 0);
         }
@@ -114,7 +116,8 @@ impl Service {
 
     /// The producer closes last, so that it sends the output of every processed record.
     fn exit_if_closed(&mut self, tool: &mut Tool<'_, '_>) {
-        let Some(code) = self.exit_code.filter(|_| self.workers.iter().all(|worker| worker.consumer.is_closed())) else {
+        let Some(code) = self.exit_code.filter(|_| self.workers.iter().all(|worker| worker.consumer.is_closed()))
+        else {
             return;
         };
         if self.sender.as_mut().is_none_or(|sender| sender.close(tool, &self.options, &mut self.log)) {

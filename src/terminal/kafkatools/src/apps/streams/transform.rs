@@ -98,7 +98,8 @@ mod tests {
 
     #[test]
     fn each_operator_compares_and_a_malformed_filter_is_refused() {
-        let keeps = |filter: &str| Transform::read(&[filter.to_owned()], "").map(|transform| transform.apply(ORDER).is_some());
+        let keeps =
+            |filter: &str| Transform::read(&[filter.to_owned()], "").map(|transform| transform.apply(ORDER).is_some());
         for filter in
             ["amount<=30", "amount >= 30", "amount==30", "amount<30.5", "amount>-1", "customer!~bo", "city!~x"]
         {

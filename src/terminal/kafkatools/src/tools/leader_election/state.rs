@@ -92,8 +92,7 @@ impl LeaderElection {
         };
         let (topic, partition) = (parsed.value("topic")?, parsed.integer("partition")?);
         let single = topic.zip(partition).map(|(topic, partition)| vec![TopicPartition::new(topic, partition)]);
-        let deprecation =
-            "Option --admin.config has been deprecated and will be removed in a future version. Use --command-config instead.";
+        let deprecation = "Option --admin.config has been deprecated and will be removed in a future version. Use --command-config instead.";
         if parsed.has("admin.config") {
             io.tool.println(deprecation);
         }

@@ -133,7 +133,9 @@ fn adapt_to_terminal(state: &State, piece: &Piece, content: &mut DockContent, di
                 around_blank(piece).filter(|(before, after)| command.starts_with(before) && command.ends_with(after));
             let dispatch = dispatch.clone();
             let on = Callback::from(move |()| {
-                if let Some(((before, after), answer)) = around.as_ref().zip(blank().filter(|answer| !answer.is_empty())) {
+                if let Some(((before, after), answer)) =
+                    around.as_ref().zip(blank().filter(|answer| !answer.is_empty()))
+                {
                     dispatch.emit(Action::Run { terminal: index, command: format!("{before}{answer}{after}") });
                 }
                 dispatch.emit(Action::Interrupt(index));
