@@ -44,7 +44,7 @@ impl BrokerConfig {
             let is_at = |own: &Endpoint| {
                 own.port == advertised.port && resolver.reaches_own_listener(&advertised.host, &own.host)
             };
-            resolver.is_machine(&advertised.host) || self.listeners().iter().any(is_at)
+            resolver.is_docker_host(&advertised.host) || self.listeners().iter().any(is_at)
         };
         let is_inter_broker = |endpoint: &&Endpoint| endpoint.name.eq_ignore_ascii_case(self.inter_broker_listener());
         resolver.container_host().is_none()

@@ -16,7 +16,7 @@ pub const ADVISED_RECORDS: usize = 60;
 const MAX_RECORDS: usize = 2000;
 const MAX_FILE_MIB: usize = 8;
 const MAX_LINE_KIB: usize = 256;
-/// All generated numbers have three digits, so that no key is the start of another.
+/// The first generated number. With up to 899 records, all have three digits, so no key is a prefix of another.
 const FIRST_NUMBER: usize = 101;
 const NUMBER: &str = "{n}";
 /// A new registry gives its first schema this ID.

@@ -13,7 +13,7 @@ use std::{net::Ipv4Addr, sync::Arc};
 const DOCKER_HOST: &str = "host.docker.internal";
 /// The Docker host's address on the bridge network. Container addresses are allocated after it.
 const GATEWAY: Ipv4Addr = Ipv4Addr::new(172, 18, 0, 1);
-/// The address of a container that a process has entered although the world has none.
+/// The placeholder address of an entered container, in a world without containers.
 const ASSUMED_ADDRESS: Ipv4Addr = Ipv4Addr::new(172, 18, 0, 2);
 
 /// The names and networks of a container.
@@ -30,7 +30,7 @@ pub struct ContainerSpec {
     /// that are not containers act as its sidecars: it reaches their ports on `localhost`.
     pub networks: Vec<String>,
     /// The names that its `/etc/hosts` gives to the Docker host.
-    pub machine_names: Vec<String>,
+    pub docker_host_names: Vec<String>,
 }
 
 impl ContainerSpec {
@@ -233,7 +233,7 @@ impl<'a> Resolver<'a> {
         match name {
             "localhost" => Some(Ipv4Addr::LOCALHOST),
             _ if self.is_assumed(name) => Some(ASSUMED_ADDRESS),
-            _ if self.is_machine(name) => Some(GATEWAY),
+            _ if self.is_docker_host(name) => Some(GATEWAY),
             _ => self.find_peer(name).map(|container| container.address),
         }
     }
@@ -258,7 +258,7 @@ impl<'a> Resolver<'a> {
             "localhost" | "127.0.0.1" | "0.0.0.0" => {
                 Some(self.current.map_or(Target::DockerHost, |current| Target::Loopback(current.host)))
             }
-            _ if self.is_assumed(name) || self.is_machine(name) => Some(Target::DockerHost),
+            _ if self.is_assumed(name) || self.is_docker_host(name) => Some(Target::DockerHost),
             _ => match self.host_addresses.iter().find(|entry| name.parse() == Ok(entry.address)) {
                 Some(entry) => Some(Target::Bridge(Some(entry.host))),
                 None => self.find_peer(name).map(|container| Target::Bridge(container.host)),
@@ -282,9 +282,9 @@ impl<'a> Resolver<'a> {
     }
 
     /// Whether the process's container knows the Docker host by this name.
-    pub fn is_machine(self, name: &str) -> bool {
+    pub fn is_docker_host(self, name: &str) -> bool {
         self.current
-            .is_some_and(|current| name == DOCKER_HOST || current.spec.machine_names.iter().any(|own| own == name))
+            .is_some_and(|current| name == DOCKER_HOST || current.spec.docker_host_names.iter().any(|own| own == name))
     }
 
     fn find_peer(self, name: &str) -> Option<&'a Container> {

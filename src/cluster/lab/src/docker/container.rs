@@ -133,7 +133,7 @@ pub(crate) fn spec_of(service: &Service, default_hostname: String) -> ContainerS
     spec.networks.clone_from(&service.networks);
     let gateways =
         service.extra_hosts.iter().filter(|(_, address)| ["host-gateway", DEFAULT_GATEWAY].contains(&address.as_str()));
-    spec.machine_names = gateways.map(|(name, _)| name.clone()).collect();
+    spec.docker_host_names = gateways.map(|(name, _)| name.clone()).collect();
     spec
 }
 

@@ -27,7 +27,7 @@ impl Broker {
     /// Validates the full set of dynamic settings for this broker or for the cluster default.
     pub(super) fn check_dynamic(&self, configs: &Settings, target: &ConfigResource) -> Result<(), String> {
         check_each(self.config.version, configs, *target != ConfigResource::DefaultBroker)?;
-        // An update that seems to close a listener must not leave it open.
+        // Listeners are not reopened at run time, so accepting the change would leave a removed listener open.
         let changes_listeners =
             configs.get("listeners").is_some_and(|new| self.broker_setting("listeners") != Some(new));
         if changes_listeners && has_secured_listener(&self.config.settings) {

@@ -5,7 +5,7 @@ use crate::messages::msg;
 use ottla_collections::OrderedSet;
 use ottla_world::Time;
 
-/// The axis starts before the script's first comment, by the time from that comment to the end divided by this number.
+/// The axis shows an eighth as much time before the script's first comment as after it.
 const LEAD_DIVISOR: u64 = 8;
 /// A phone has room for this many labels on the axis.
 const MAX_TICKS: u32 = 6;

@@ -6,11 +6,11 @@ use crate::log;
 use ottla_client::{GroupStep, JavaError, Level};
 use ottla_java::Tool;
 
-/// The number of failures to catch up after which a worker stops its jobs.
+/// How many times a worker retries reading to the end of the config topic before it stops its jobs.
 const BACKOFF_RETRIES: u64 = 5;
 
 impl DistributedHerder {
-    /// Answers the group, or requests a rebalance that is due. Returns false if there is nothing to do.
+    /// Handles the next step of the group protocol, or requests a rebalance that is due. Returns false if there is nothing to do.
     pub(super) fn advance_rebalance(&mut self, tool: &mut Tool<'_, '_>, base: &mut AbstractHerder) -> bool {
         let (now, coordinator) = (tool.cx.now(), &mut self.coordinator);
         match coordinator.member.take_step(now) {
