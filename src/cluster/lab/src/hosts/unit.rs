@@ -91,7 +91,9 @@ pub(super) fn stopping_since(lab: &Lab, unit: &Unit) -> Option<Time> {
 }
 
 pub(super) fn state(lab: &Lab, unit: &Unit) -> State {
+    let node = lab.cluster.nodes.get(&unit.machine).filter(|_| unit.machine != 0);
     match pid(lab, unit) {
+        _ if node.is_some_and(|node| unit_name(node.kind) != unit.name) => ("inactive", "dead"),
         Some(_) if stopping_since(lab, unit).is_some() => ("deactivating", "stop-sigterm"),
         Some(_) => ("active", "running"),
         None if service(lab, unit).is_some_and(|service| service.restart_at.is_some()) => {

@@ -91,6 +91,12 @@ fn status_shows_how_a_node_ended() {
 }
 
 #[test]
+fn an_unknown_unit_on_a_node_is_inactive() {
+    let lab = &mut three_broker_lab();
+    assert_eq!(SHELL.run(lab, "ssh broker-1 systemctl is-active nosuch; echo $?"), "inactive\n3\n");
+}
+
+#[test]
 fn a_zookeeper_server_has_its_own_unit() {
     let lab =
         &mut ready_lab(LabConfig { version: KafkaVersion::V2_8, brokers: 1, controllers: 1, ..LabConfig::default() });
