@@ -176,7 +176,7 @@ fn offsets(options: Options<'_>, partitions: Partitions<'_>) -> Option<Vec<Strin
     for (name, value) in options {
         match (*name, (*value)?) {
             ("--topic", topic) => targets.extend((0..partitions(topic)?).map(|p| format!("{topic}:{p}"))),
-            ("--topic-partitions", list) if !list.contains('-') => targets.extend(list.split(',').map(str::to_owned)),
+            ("--topic-partitions", list) => targets.extend(list.split(',').map(str::to_owned)),
             ("--time", "latest") => time = "-1",
             ("--time", "earliest") => time = "-2",
             ("--time", text) => time = text,
@@ -185,7 +185,8 @@ fn offsets(options: Options<'_>, partitions: Partitions<'_>) -> Option<Vec<Strin
         }
     }
     // Each entry must name one partition, not a whole topic or a range.
-    if targets.is_empty() || targets.iter().any(|target| target.split(':').count() != 2) {
+    let is_partition = |target: &String| target.split_once(':').is_some_and(|(_, index)| index.parse::<u32>().is_ok());
+    if targets.is_empty() || !targets.iter().all(is_partition) {
         return None;
     }
     kcat.extend(targets.into_iter().flat_map(|target| ["-t".to_owned(), format!("{target}:{time}")]));
@@ -284,6 +285,15 @@ mod tests {
         ];
         for (text, expected) in cases {
             assert_eq!(equivalent(&text).as_deref(), Some(expected), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_hyphen_in_a_topic_name_is_not_a_range() {
+        let query = |list: &str| equivalent(&format!("kafka-get-offsets.sh --topic-partitions {list}"));
+        assert_eq!(query("my-topic:0").as_deref(), Some("kcat -Q -t my-topic:0:-1"));
+        for list in ["my-topic", "my-topic:0-2", "my-topic:-2", "a:0,b:1-"] {
+            assert_eq!(query(list), None, "{list}");
         }
     }
 
