@@ -154,8 +154,8 @@ pub(super) fn unload(lab: &mut Lab) {
 
 /// Whether a service is skipped although Docker would run it, on a network of the project.
 pub(crate) fn has_idle_container(service: &Service) -> bool {
-    matches!(service.role, Role::Skipped(reason) if reason != SkipReason::InactiveProfile)
-        && !service.networks.is_empty()
+    let is_disabled = matches!(service.role, Role::Skipped(SkipReason::InactiveProfile | SkipReason::ScaledToZero));
+    service.server().is_none() && !is_disabled && !service.networks.is_empty()
 }
 
 /// Removes the containers of the skipped services.

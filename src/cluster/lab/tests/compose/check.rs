@@ -159,6 +159,13 @@ fn wrong_port_mappings_are_diagnosed() {
 }
 
 #[test]
+fn a_service_scaled_to_zero_publishes_no_port() {
+    let file = APACHE.to_owned() + "  spare:\n    image: nginx\n    ports:\n      - \"9092:80\"\n";
+    assert_eq!(check(&file).verdict, Fails);
+    assert_eq!(check(&(file + "    scale: 0\n")).verdict, Works);
+}
+
+#[test]
 fn wrong_addresses_between_servers_are_diagnosed() {
     assert_fixable(CONFLUENT, &[("CONNECT: zookeeper", "CONNECT: localhost")], "ZOOKEEPER_CONNECT", "`zookeeper:2181`");
     assert_fixable(CONFLUENT, &[("CLIENT_PORT: 2181", "CLIENT_PORT: 2182")], "ZOOKEEPER_CONNECT", "`zookeeper:2182`");
