@@ -141,7 +141,8 @@ impl Parser {
                 let close = match self.peek() {
                     Some('<') => '>',
                     Some('{') => '}',
-                    _ => '\'',
+                    Some('\'') => '\'',
+                    _ => return Err(ParseError::Reference),
                 };
                 self.at += 1;
                 let name = self.until(close)?;
