@@ -20,6 +20,8 @@ impl Shell {
             return self.store_option(name, "?", None, end, 1);
         }
         let silent = optstring.starts_with(':');
+        // The saved offset may not fit if the arguments have changed since the last call.
+        let offset = if offset < word.len() && word.is_char_boundary(offset) { offset } else { 1 };
         let option = word[offset..].chars().next().unwrap_or('?');
         let after = offset + option.len_utf8();
         let (next, next_offset) = if after < word.len() { (index, after) } else { (index + 1, 1) };
