@@ -51,6 +51,16 @@ enum Test {
     Exec(usize, Vec<String>, bool),
 }
 
+/// Whether the expression contains `-delete`.
+fn has_delete(test: &Test) -> bool {
+    match test {
+        Test::Delete => true,
+        Test::Not(inner) => has_delete(inner),
+        Test::All(tests) | Test::Any(tests) => tests.iter().any(has_delete),
+        _ => false,
+    }
+}
+
 fn size_test(text: &str) -> Option<Test> {
     let (sign, rest) = match text.split_at_checked(1)? {
         ("+", rest) => (1, rest),
@@ -321,7 +331,7 @@ impl Find {
             found.push(Entry { display_path, path, depth, directory });
         }
         // `-delete` visits children before their directory.
-        if matches!(test, Test::Any(_)) && format!("{test:?}").contains("Delete") {
+        if has_delete(test) {
             found.reverse();
         }
         for entry in found.iter().filter(|entry| entry.depth >= min) {
