@@ -186,11 +186,16 @@ impl Variables {
         }
     }
 
-    /// Makes the variable an empty associative or indexed array, unless it already has that type.
+    /// Makes the variable an associative or indexed array, unless it already has that type. A scalar becomes element 0.
     pub(super) fn make_array(&mut self, name: &str, associative: bool) {
         let variable = self.map.entry(self.resolve_nameref(name)).or_default();
         match (&variable.value, associative) {
             (Value::Associative(_), true) | (Value::Indexed(_), false) => {}
+            (Value::Text(text), true) => {
+                let first = ((bucket("0"), "0".to_owned()), text.clone());
+                variable.value = Value::Associative(std::iter::once(first).collect());
+            }
+            (Value::Text(text), false) => variable.value = Value::Indexed(std::iter::once((0, text.clone())).collect()),
             (_, true) => variable.value = Value::Associative(OrderedMap::new()),
             (_, false) => variable.value = Value::Indexed(OrderedMap::new()),
         }
