@@ -229,6 +229,24 @@ impl Machine {
         }
     }
 
+    /// Replaces subscripts and field indexes with their values, so that a read and a store evaluate them only once.
+    fn resolve_place(&mut self, place: &Lvalue) -> Result<Lvalue> {
+        Ok(match place {
+            Lvalue::Variable(_) => place.clone(),
+            Lvalue::Field(index) => Lvalue::Field(Box::new(Expression::Number(self.field_index(index)? as f64))),
+            Lvalue::Element(array, keys) => {
+                let mut literals = Vec::new();
+                for key in keys {
+                    literals.push(match self.value(key)? {
+                        Value::Number(number) => Expression::Number(number),
+                        other => Expression::Text(self.text(&other)),
+                    });
+                }
+                Lvalue::Element(array.clone(), literals)
+            }
+        })
+    }
+
     pub(super) fn read(&mut self, place: &Lvalue) -> Result<Value> {
         Ok(match place {
             Lvalue::Variable(name) => self.get(name),
@@ -296,6 +314,8 @@ impl Machine {
             Expression::Negative(inner) => Value::Number(-self.value(inner)?.number()),
             Expression::Assign(place, operator, value) => {
                 let mut value = self.value(value)?;
+                let resolved = if operator.is_some() { Some(self.resolve_place(place)?) } else { None };
+                let place = resolved.as_ref().unwrap_or(place);
                 if let Some(operator) = operator {
                     let old = self.read(place)?;
                     value = arithmetic(operator, old.number(), value.number())?;
@@ -304,6 +324,7 @@ impl Machine {
                 value
             }
             Expression::Increment { place, up, before } => {
+                let place = &self.resolve_place(place)?;
                 let old = self.read(place)?.number();
                 let new = old + if *up { 1.0 } else { -1.0 };
                 self.store(place, Value::Number(new))?;
