@@ -562,6 +562,9 @@ impl Runner<'_> {
             None => format!(" {digit:02}"),
         };
         let text: String = digits.iter().rev().map(format_digit).collect();
+        if !text.is_empty() && value.compare(&BigDecimal::default()).is_lt() {
+            self.out.push('-');
+        }
         self.out += if text.is_empty() { "0" } else { &text };
     }
 }
