@@ -7,7 +7,7 @@ use super::{
 };
 use ottla_command::{
     calendar::DateTime,
-    files::{Files, make_directory, parent_exists, resolve},
+    files::{Files, make_directory, parent_exists, permissions, resolve},
     program::Invocation,
 };
 
@@ -111,7 +111,7 @@ fn resize(io: &mut Io<'_, '_>, path: &str, size: usize) -> Result<(), ottla_worl
 }
 
 /// Expands a `stat -c` format letter.
-fn stat_field(letter: char, name: &str, length: Option<u64>, date: DateTime) -> Option<String> {
+fn stat_field(letter: char, name: &str, length: Option<u64>, mode: u32, date: DateTime) -> Option<String> {
     let directory = length.is_none();
     let length = length.unwrap_or(4096);
     Some(match letter {
@@ -123,8 +123,8 @@ fn stat_field(letter: char, name: &str, length: Option<u64>, date: DateTime) -> 
         'F' if directory => "directory".to_owned(),
         'F' if length == 0 => "regular empty file".to_owned(),
         'F' => "regular file".to_owned(),
-        'a' => if directory { "755" } else { "644" }.to_owned(),
-        'A' => if directory { "drwxr-xr-x" } else { "-rw-r--r--" }.to_owned(),
+        'a' => format!("{mode:o}"),
+        'A' => format!("{}{}", if directory { 'd' } else { '-' }, permissions(mode)),
         'h' => if directory { "2" } else { "1" }.to_owned(),
         'U' | 'G' => "ottla".to_owned(),
         'u' | 'g' => "1000".to_owned(),
@@ -166,13 +166,14 @@ pub fn stat(io: &mut Io<'_, '_>, invocation: &Invocation) -> u8 {
             code = 1;
             continue;
         }
+        let mode = if length.is_some() { files.mode(&path) } else { 0o755 };
         let date = DateTime::from_millis(io.cx.wall_ms());
         let (mut text, mut rest) = (String::new(), format.chars());
         while let Some(c) = rest.next() {
             match (c, rest.clone().next()) {
                 ('%', Some(letter)) => {
                     rest.next();
-                    text += &stat_field(letter, name, length, date).unwrap_or_else(|| "?".to_owned());
+                    text += &stat_field(letter, name, length, mode, date).unwrap_or_else(|| "?".to_owned());
                 }
                 (c, _) => text.push(c),
             }
