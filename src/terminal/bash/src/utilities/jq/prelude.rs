@@ -64,6 +64,7 @@ paths: path(..) | select(length > 0)
 paths(f): paths as $p | select(getpath($p) | f) | $p
 pick(f): . as $top | reduce path(f) as $p (null; setpath($p; $top | getpath($p)))
 range(n): range(0; n)
+recurse: ..
 recurse(f; c): recurse(f | select(c))
 rindex(x): indices(x) | .[-1:][0]
 scalars: select(type != "array" and type != "object")
