@@ -6,6 +6,7 @@ import { CHALLENGES, hasVariant, revealSolution, run } from './challenge.mjs';
 import { paste, press } from './code.mjs';
 import { applied } from './engine.mjs';
 import { open, useSite } from './site.mjs';
+import { type } from './terminal.mjs';
 
 const MAX_CHECK_SECONDS = 5;
 
@@ -32,7 +33,11 @@ for (const { id } of CHALLENGES) {
       await page.getByRole('textbox', { name: `Source code of ${name}` }).waitFor();
       await paste(page, text);
     }
-    await run(page, commands);
+    // The terminal's input holds one line, so a here-document is typed line by line.
+    for (const lines of commands.map((command) => command.split('\n'))) {
+      for (const line of lines.slice(0, -1)) await type(page, 1, line);
+      await run(page, lines.slice(-1));
+    }
     const passing = await timeCheck(page);
     console.log(`${id}: failing in ${failing.toFixed(1)} s, passing in ${passing.toFixed(1)} s`);
     await page.locator('#verdict').waitFor();
