@@ -7,7 +7,7 @@
 use bytes::Bytes;
 use ottla_collections::OrderedMap;
 use ottla_controller::ControllerAddress;
-use ottla_wire::{ApiKey, RequestKind, ResponseKind};
+use ottla_wire::{Request, RequestKind, ResponseKind};
 use ottla_world::{ConnectionId, Context, Input, Time};
 use std::collections::VecDeque;
 
@@ -22,7 +22,7 @@ pub(crate) enum Purpose {
     /// Assigns this broker's replicas to its log directory.
     Directories,
     /// A forwarded request, whose response is relayed to the client.
-    Forward(crate::connections::RequestId, ApiKey, i16),
+    Forward(crate::connections::RequestId, Box<Request>),
     /// Automatic topic creation.
     AutoCreate,
     /// The creation of a streams group's internal topics. A topic that fails is not retried for `backoff_ms`.

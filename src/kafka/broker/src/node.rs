@@ -411,8 +411,8 @@ impl Broker {
                 self.handle_alter_partition_response(cx, (topic_partition, epoch), &r);
             }
             (Purpose::ProducerIds, ResponseKind::AllocateProducerIds(r)) => self.handle_producer_id_block(&r),
-            (Purpose::Forward(id, key, version), ResponseKind::Envelope(r)) => {
-                self.handle_envelope_response(cx, id, key, version, &r)
+            (Purpose::Forward(id, request), ResponseKind::Envelope(r)) => {
+                self.handle_envelope_response(cx, id, &request, &r)
             }
             (Purpose::AutoCreate, response) => self.handle_auto_create_response(cx, &response),
             (Purpose::InternalTopics { backoff_ms }, response) => {
@@ -432,7 +432,7 @@ impl Broker {
             }
             Purpose::AlterPartition(topic_partition, epoch) => self.schedule_isr_retry(now, topic_partition, epoch),
             Purpose::ProducerIds | Purpose::Directories => {}
-            Purpose::Forward(id, key, _) => self.forward_timed_out(cx, id, key),
+            Purpose::Forward(id, request) => self.forward_timed_out(cx, id, &request),
             Purpose::AutoCreate | Purpose::InternalTopics { .. } => self.creating.clear(),
         }
     }

@@ -7,8 +7,9 @@ use common::{Cluster, values_of};
 use ottla_wire::{
     ApiKey, ErrorCode, RequestKind, ResponseKind, encode_request,
     messages::{
-        ApiVersionsRequest, DeleteRecordsRequest, DescribeLogDirsRequest, DescribeTopicPartitionsRequest,
-        FindCoordinatorRequest, MetadataRequest, OffsetCommitRequest,
+        ApiVersionsRequest, CreateTopicsRequest, DeleteRecordsRequest, DeleteTopicsRequest, DescribeLogDirsRequest,
+        DescribeTopicPartitionsRequest, FindCoordinatorRequest, MetadataRequest, OffsetCommitRequest,
+        create_topics_request::CreatableTopic,
         delete_records_request::{DeleteRecordsPartition, DeleteRecordsTopic},
         describe_topic_partitions_request::Cursor,
         metadata_request::MetadataRequestTopic,
@@ -16,6 +17,7 @@ use ottla_wire::{
     },
     str_bytes, topic_name,
 };
+use ottla_world::Signal;
 
 fn delete(cluster: &mut Cluster, broker: i32, offset: i64) -> (ErrorCode, i64) {
     let partition = DeleteRecordsPartition::default().with_partition_index(0).with_offset(offset);
@@ -200,4 +202,21 @@ fn producer_ids_are_unique_and_retries_are_deduplicated() {
     assert_eq!(send(1), (ErrorCode::None, 1));
     assert_eq!(send(0), (ErrorCode::None, 0));
     assert_eq!(send(3), (ErrorCode::OutOfOrderSequenceNumber, -1));
+}
+
+#[test]
+fn forwarded_request_that_times_out_fails_each_topic_by_name() {
+    let mut cluster = Cluster::start(1, 1, &[]);
+    cluster.signal(11, Signal::Kill);
+    let names = ["a", "b"].map(topic_name);
+    let expected = names.clone().map(|name| (name, ErrorCode::RequestTimedOut.code()));
+
+    let topics = names.clone().map(|name| CreatableTopic::default().with_name(name));
+    let response = cluster.call(1, 7, &CreateTopicsRequest::default().with_topics(topics.into()).into());
+    let ResponseKind::CreateTopics(response) = response else { panic!("{response:?}") };
+    assert_eq!(Vec::from_iter(response.topics.into_iter().map(|row| (row.name, row.error_code))), expected);
+
+    let response = cluster.call(1, 5, &DeleteTopicsRequest::default().with_topic_names(names.into()).into());
+    let ResponseKind::DeleteTopics(response) = response else { panic!("{response:?}") };
+    assert_eq!(Vec::from_iter(response.responses.into_iter().map(|row| (row.name.unwrap(), row.error_code))), expected);
 }

@@ -28,7 +28,7 @@ impl Broker {
         if self.observer.zookeeper().is_some() {
             return self.handle_zk_admin_request(cx, id, request);
         }
-        let purpose = Purpose::Forward(id, request.api_key, request.version);
+        let purpose = Purpose::Forward(id, Box::new(request.clone()));
         let client = request.client_id.as_deref();
         self.send_forwarded(cx.now(), (purpose, id), (request.version, client), &request.body, FORWARD_MS);
     }
@@ -71,22 +71,21 @@ impl Broker {
         &mut self,
         cx: &mut Context<'_>,
         id: RequestId,
-        key: ApiKey,
-        version: i16,
+        request: &Request,
         r: &EnvelopeResponse,
     ) {
         let data = r.response_data.clone().filter(|_| r.error_code == 0).unwrap_or_default();
-        let response = match ottla_wire::decode_response(key, version, &data) {
+        let response = match ottla_wire::decode_response(request.api_key, request.version, &data) {
             Ok((_, response)) => response,
-            Err(_) => failure(key, ErrorCode::UnknownServerError),
+            Err(_) => error_response(request, ErrorCode::UnknownServerError),
         };
         let response = self.with_preprocessed(id, response);
         self.respond(cx, id, response);
     }
 
     /// Fails a forwarded request that timed out.
-    pub(crate) fn forward_timed_out(&mut self, cx: &mut Context<'_>, id: RequestId, key: ApiKey) {
-        let response = self.with_preprocessed(id, failure(key, ErrorCode::RequestTimedOut));
+    pub(crate) fn forward_timed_out(&mut self, cx: &mut Context<'_>, id: RequestId, request: &Request) {
+        let response = self.with_preprocessed(id, error_response(request, ErrorCode::RequestTimedOut));
         self.respond(cx, id, response);
     }
 }
@@ -100,7 +99,13 @@ fn envelope(principal: Bytes, (version, client): (i16, Option<&str>), body: &Req
     Some(envelope.into())
 }
 
-/// Builds a minimal error response for a forwarded API.
+/// Fails every item of a request by name, so that the client can match the error to it.
+fn error_response(request: &Request, error: ErrorCode) -> ResponseKind {
+    crate::authorization::error_response(request.version, &request.body, &error.into())
+        .unwrap_or_else(|| failure(request.api_key, error))
+}
+
+/// Builds a minimal error response for a forwarded API, without the request's items.
 pub(crate) fn failure(key: ApiKey, error: ErrorCode) -> ResponseKind {
     let code = error.code();
     match key {

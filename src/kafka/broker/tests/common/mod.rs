@@ -265,7 +265,7 @@ impl Cluster {
             delay_us: 0,
         };
         let pid = self.world.spawn(spec);
-        let limit = self.world.now().plus_millis(60_000);
+        let limit = self.world.now().plus_millis(70_000);
         loop {
             self.run_ms(1);
             let client = self.world.process::<TestClient>(pid).expect("the client is running");
@@ -274,7 +274,7 @@ impl Cluster {
                 self.world.signal(pid, Signal::Kill);
                 return received;
             }
-            assert!(self.world.now() < limit, "no response within a minute");
+            assert!(self.world.now() < limit, "no response within 70 seconds");
         }
     }
 
