@@ -24,7 +24,7 @@ use ottla_world::{
     mutation::{self, Mutation},
 };
 
-type Replies = Vec<(RequestId, ResponseKind)>;
+pub(super) type Replies = Vec<(RequestId, ResponseKind)>;
 
 /// A partition of `__consumer_offsets` that this broker leads.
 #[derive(Clone, Debug, Default)]
@@ -61,7 +61,8 @@ impl Shard {
             match group {
                 Group::Classic(group) => group.members.values_mut().for_each(|member| member.renew(env.clock)),
                 Group::Share(group) => {
-                    let timeout_ms = env.config.share.session_timeout_ms;
+                    let timeout_ms =
+                        env.setting_ms(id, "share.session.timeout.ms", env.config.share.session_timeout_ms);
                     for member in group.members.keys() {
                         let change = TimerChange::Start(member.clone(), TimerKind::Session, timeout_ms);
                         self.timers.apply(id, change, env.clock.now);

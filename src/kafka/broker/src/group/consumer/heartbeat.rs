@@ -4,7 +4,7 @@
 use super::{
     super::{
         CLIENT_HOST, Decision, GroupCoordinator, RequestContext, RequestError, UpdateContext, decision::Outcome,
-        kinds::Group, partitions::Partitions, record::GroupRecord,
+        kinds::Group, partitions::Partitions, record::GroupRecord, shard::Replies,
     },
     ConsumerMember, LEAVE_EPOCH, STATIC_LEAVE_EPOCH,
     group_update::GroupUpdate,
@@ -31,14 +31,17 @@ impl GroupCoordinator {
         r: &ConsumerGroupHeartbeatRequest,
     ) -> Vec<Decision> {
         let partition = self.partition_for(&r.group_id);
+        // An upgrade fails the classic members' pending requests, even if the heartbeat is then rejected.
+        let mut classic_replies = Replies::new();
         let result = check_request(ctx.version, r, &self.config.consumer.assignors)
-            .and_then(|()| self.try_consumer_heartbeat(ctx, partition, r));
+            .and_then(|()| self.try_consumer_heartbeat(ctx, partition, r, &mut classic_replies));
         let (mut out, response) = result.unwrap_or_else(|err| {
             let response = ConsumerGroupHeartbeatResponse::default()
                 .with_error_code(err.error.code())
                 .with_error_message(err.message());
             (Outcome::default(), response)
         });
+        out.replies.extend(classic_replies);
         out.reply(ctx.id, ResponseKind::ConsumerGroupHeartbeat(response));
         out.decision(partition).into_iter().collect()
     }
@@ -48,12 +51,15 @@ impl GroupCoordinator {
         ctx: &mut RequestContext<'_>,
         partition: i32,
         r: &ConsumerGroupHeartbeatRequest,
+        classic_replies: &mut Replies,
     ) -> Result<(Outcome, ConsumerGroupHeartbeatResponse), RequestError> {
         let env = UpdateContext { clock: ctx.clock(), topics: ctx.topics, config: &self.config };
         let shard = self.shards.get_mut(&partition).ok_or(ErrorCode::NotCoordinator)?;
         let is_joining = r.member_epoch == 0;
         let is_scheduled = shard.timers.is_regex_refresh_scheduled(&r.group_id);
-        let waiting = if is_joining { shard.prepare_upgrade(&r.group_id, env)? } else { Vec::new() };
+        if is_joining {
+            *classic_replies = shard.prepare_upgrade(&r.group_id, env)?;
+        }
         let mut update = match shard.groups.get(&*r.group_id.0) {
             Some(Group::Consumer(group)) => GroupUpdate::for_group(env, group),
             Some(Group::Classic(group)) if is_joining && group.is_empty() => {
@@ -73,8 +79,7 @@ impl GroupCoordinator {
         } else {
             update.handle_heartbeat(ctx, is_scheduled, r)?
         };
-        let (mut out, timers) = update.finish();
-        out.replies.extend(waiting);
+        let (out, timers) = update.finish();
         timers.into_iter().for_each(|change| shard.timers.apply(&r.group_id, change, ctx.now));
         Ok((out, response))
     }

@@ -91,3 +91,13 @@ fn static_member_keeps_its_assignment_across_protocols() {
     let rejoin = bench.heartbeat(join_request("m", &["orders"]).with_instance_id(Some(str_bytes("till-1"))));
     assert_eq!((rejoin.error_code, bench.views()[0].kind, bench.views()[0].members.len()), (0, GroupKind::Consumer, 1));
 }
+
+#[test]
+fn rejected_upgrade_still_answers_pending_joins() {
+    let mut bench = Harness::new(&[("group.consumer.max.size", "2")]);
+    let (leader, _) = bench.two_members();
+    let pending = bench.send_join("c1", 9, join(&leader));
+    assert_eq!(bench.heartbeat_error(join_request("n", &["orders"])).0, ErrorCode::GroupMaxSizeReached);
+    assert_eq!(ErrorCode::from_code(bench.take_join_response(pending).error_code), ErrorCode::RebalanceInProgress);
+    assert_eq!(bench.views()[0].kind, GroupKind::Classic);
+}

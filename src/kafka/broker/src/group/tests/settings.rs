@@ -41,6 +41,11 @@ fn share_session_ms(bench: &mut Harness) -> u64 {
     until(bench, 1000, is_empty)
 }
 
+fn share_session_after_failover_ms(bench: &mut Harness) -> u64 {
+    shares::share_heartbeat(bench, "a", 0, Some(&["orders"]));
+    until(&mut bench.failover(), 1000, is_empty)
+}
+
 fn consumer_heartbeat_ms(bench: &mut Harness) -> u64 {
     bench.heartbeat(join_request("a", &["orders"])).heartbeat_interval_ms as u64
 }
@@ -130,11 +135,12 @@ fn max_metadata_length(bench: &mut Harness) -> u64 {
 #[test]
 fn each_setting_has_its_effect() {
     type Measure = fn(&mut Harness) -> u64;
-    let rows: [(&str, &str, Measure, u64, u64); 16] = [
+    let rows: [(&str, &str, Measure, u64, u64); 17] = [
         ("group.consumer.session.timeout.ms", "50000", consumer_session_ms, 45_000, 50_000),
         ("consumer.session.timeout.ms", "50000", consumer_session_ms, 45_000, 50_000),
         ("group.share.session.timeout.ms", "50000", share_session_ms, 45_000, 50_000),
         ("share.session.timeout.ms", "50000", share_session_ms, 45_000, 50_000),
+        ("share.session.timeout.ms", "50000", share_session_after_failover_ms, 45_000, 50_000),
         ("consumer.heartbeat.interval.ms", "6000", consumer_heartbeat_ms, 5000, 6000),
         ("share.heartbeat.interval.ms", "6000", share_heartbeat_ms, 5000, 6000),
         ("group.consumer.assignment.interval.ms", "2000", consumer_assignment_ms, 1000, 2000),
