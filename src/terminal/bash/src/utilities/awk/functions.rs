@@ -219,6 +219,7 @@ fn replace(
     let Expression::Get(place) = target.unwrap_or(&line) else { return Err("sub needs a variable or a field".into()) };
     let pattern = machine.eval_regex(pattern)?;
     let new = machine.value(new)?;
+    let place = &machine.resolve_place(place)?;
     let old = machine.read(place)?;
     let (new, old) = (machine.text(&new), machine.text(&old));
     let found = match global {

@@ -230,7 +230,7 @@ impl Machine {
     }
 
     /// Replaces subscripts and field indexes with their values, so that a read and a store evaluate them only once.
-    fn resolve_place(&mut self, place: &Lvalue) -> Result<Lvalue> {
+    pub(super) fn resolve_place(&mut self, place: &Lvalue) -> Result<Lvalue> {
         Ok(match place {
             Lvalue::Variable(_) => place.clone(),
             Lvalue::Field(index) => Lvalue::Field(Box::new(Expression::Number(self.field_index(index)? as f64))),
