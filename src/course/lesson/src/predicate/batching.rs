@@ -115,7 +115,8 @@ impl Facts<'_> {
         if !missing.is_empty() {
             return Err(msg!(goal_codecs_unmeasured, count = records, codecs = missing.join(", ")));
         }
-        let best = sizes.into_iter().min_by(|(_, a), (_, b)| (a.1 * b.0).cmp(&(b.1 * a.0)));
+        let candidates = sizes.into_iter().filter(|(codec, _)| codecs.iter().any(|listed| listed == codec));
+        let best = candidates.min_by(|(_, a), (_, b)| (a.1 * b.0).cmp(&(b.1 * a.0)));
         best.map(|(codec, _)| codec).ok_or_else(|| msg!(goal_no_codec_measured).to_owned())
     }
 
@@ -156,6 +157,11 @@ mod tests {
                     r#"{ best_codec_chosen = { topic = "t", measured = "t", codecs = ["none", "gzip"], records = 40 } }"#,
                     "These codecs have not been measured with 40 records yet: none, gzip.",
                     "done",
+                ),
+                row(
+                    r#"{ best_codec_chosen = { topic = "t", measured = "t", codecs = ["none"], records = 40 } }"#,
+                    "These codecs have not been measured with 40 records yet: none.",
+                    "The newest records of t use gzip, but another codec compressed them better.",
                 ),
                 row(
                     r#"{ codecs_measured = { measured = "t", codecs = ["zstd"], records = 40 } }"#,
