@@ -46,6 +46,7 @@ cli-lesson-test-none = the lesson has no [test]
 cli-lesson-test-which-file = { $path }: name the file as one of the lesson's: { $names }
 cli-lesson-test-place = See { $file }, line { $line }, at { $seconds } s.
 cli-lesson-experiment = Run a lesson's experiment with every combination of values, and print the results
+cli-lesson-experiment-verbose = Also print the terminal of each run
 cli-lesson-experiment-none = The lesson has no [experiment] table.
 cli-lesson-try = Type the lines of standard input into a lesson or a challenge, and print the verdicts
 cli-lesson-try-variant = The variant

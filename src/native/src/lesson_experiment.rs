@@ -1,4 +1,4 @@
-//! `ottla lesson experiment`: prints the measures and the sentence of every run of a lesson's experiment.
+//! `ottla lesson experiment`: prints the measures, the sentence and the errors of every run of a lesson's experiment.
 
 use crate::messages::msg;
 use ottla_lesson::ExperimentRunner;
@@ -12,6 +12,8 @@ use std::{
 pub struct Options {
     #[arg(value_name = "LESSON", help = msg!(cli_lesson_test_lesson))]
     lesson: PathBuf,
+    #[arg(long, help = msg!(cli_lesson_experiment_verbose))]
+    verbose: bool,
 }
 
 pub fn main(options: &Options) -> ExitCode {
@@ -29,8 +31,9 @@ fn print_runs(options: &Options) -> Result<(), String> {
     let mut runner = ExperimentRunner::new(lesson.experiment.ok_or(msg!(cli_lesson_experiment_none))?);
     for choice in runner.choices() {
         let outcome = runner.run(&choice).map_err(|error| error.to_string())?;
+        let text = if options.verbose { format!("{outcome:#}") } else { outcome.to_string() };
         // The pipe may be closed, as with `| head`.
-        if writeln!(io::stdout(), "{outcome}").is_err() {
+        if writeln!(io::stdout(), "{text}").is_err() {
             break;
         }
     }

@@ -1,6 +1,6 @@
 //! The part of `lesson check` that runs every combination of an experiment's values.
 
-use super::{ExperimentOutcome, ExperimentRunner, values::Values};
+use super::{ExperimentOutcome, ExperimentRunner, output, values::Values};
 use crate::{Finding, comparison::NONE};
 use ottla_prose::Experiment;
 
@@ -36,7 +36,18 @@ fn problems(experiment: &Experiment) -> Vec<String> {
             problems.push(format!("the handle {} changes no result", handle.name));
         }
     }
+    for (index, measure) in experiment.measure.iter().enumerate() {
+        if runs.iter().all(|(_, outcome)| outcome.measures[index] == NONE) {
+            problems.push(format!("the measure {} has no value in any run", measure.name));
+        }
+    }
     problems.extend(goal_problem(experiment, &runs));
+    // A script may fail on purpose, so its errors are reported only as a possible cause of other problems.
+    if !problems.is_empty()
+        && let Some((_, outcome)) = runs.iter().find(|(_, outcome)| !outcome.errors.is_empty())
+    {
+        problems.push(format!("the script had errors with {}{}", outcome.values, output::list(&outcome.errors)));
+    }
     problems
 }
 

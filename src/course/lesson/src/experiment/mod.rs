@@ -6,6 +6,7 @@
 mod check;
 mod figure;
 mod outcome;
+mod output;
 mod run;
 #[cfg(test)]
 mod tests;
@@ -112,7 +113,8 @@ impl ExperimentRunner {
             run.type_line(line);
             return Ok(None);
         }
-        let outcome = ExperimentOutcome::read(&self.experiment, choice, run);
+        let outcome = ExperimentOutcome::read(&self.experiment, choice, run)
+            .map_err(|error| ExperimentError::Invalid(run.with_errors(&error.to_string())));
         self.current = None;
         outcome.map(Some)
     }

@@ -3,6 +3,7 @@
 use super::{
     ExperimentError,
     figure::{Figure, FigureInput},
+    output,
     run::Run,
     values::Values,
 };
@@ -28,6 +29,11 @@ pub struct ExperimentOutcome {
     /// The parameters and measures as `name=value` pairs, for messages to lesson authors.
     #[serde(skip)]
     pub(super) values: String,
+    /// The script's errors, which can be intended.
+    #[serde(skip)]
+    pub(super) errors: Vec<String>,
+    #[serde(skip)]
+    terminal: String,
 }
 
 impl ExperimentOutcome {
@@ -56,14 +62,20 @@ impl ExperimentOutcome {
         let link =
             Link { journal: run.lab.journal(), at_us: run.lab.now().as_micros(), lesson: None, says: description };
         let link = link.to_text().map_err(|error| ExperimentError::Invalid(error.to_string()))?;
-        Ok(ExperimentOutcome { measures, sentences, meets_goal, figure, link, values: values.describe() })
+        let (values, errors, terminal) = (values.describe(), run.output.errors(&run.lab), run.output.text.clone());
+        Ok(ExperimentOutcome { measures, sentences, meets_goal, figure, link, values, errors, terminal })
     }
 }
 
-/// The values on one line, and each matching explanation on its own line.
+/// The values on one line, then a line for each matching explanation and each error. `{:#}` adds the terminal's text.
 impl fmt::Display for ExperimentOutcome {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str(&self.values)?;
-        self.sentences.iter().try_for_each(|(_, text)| write!(out, "\n    {text}"))
+        self.sentences.iter().try_for_each(|(_, text)| write!(out, "\n    {text}"))?;
+        out.write_str(&output::list(&self.errors))?;
+        if out.alternate() {
+            self.terminal.lines().try_for_each(|line| write!(out, "\n    | {line}"))?;
+        }
+        Ok(())
     }
 }

@@ -1,6 +1,9 @@
 //! Types the lines of a script into a lab's terminal, each once the previous one has ended.
 
-use super::ExperimentError;
+use super::{
+    ExperimentError,
+    output::{self, Output},
+};
 use crate::LessonLab;
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_world::Time;
@@ -19,6 +22,7 @@ pub(super) struct Run {
     pub(super) lab: Lab,
     /// The comments of the script, with the time at which each was reached.
     pub(super) marks: Vec<(Time, String)>,
+    pub(super) output: Output,
     lines: Vec<String>,
     is_at_prompt: bool,
 }
@@ -34,7 +38,7 @@ impl Run {
             return Err(ExperimentError::Invalid("the cluster does not start".to_owned()));
         }
         lab.apply(&LabInput::OpenTerminal);
-        Ok(Run { lab, marks: Vec::new(), lines: Vec::new(), is_at_prompt: false })
+        Ok(Run { lab, marks: Vec::new(), output: Output::default(), lines: Vec::new(), is_at_prompt: false })
     }
 
     /// The number of lines typed so far.
@@ -49,10 +53,16 @@ impl Run {
         self.is_at_prompt = false;
     }
 
+    /// Appends the script's errors to the reason why the run has no result, since they are its likely cause.
+    pub(super) fn with_errors(&self, reason: &str) -> String {
+        format!("{reason}{}", output::list(&self.output.errors(&self.lab)))
+    }
+
     /// Advances time by one slice. Returns whether the shell is ready for the next line.
     pub(super) fn wait(&mut self) -> Result<bool, ExperimentError> {
         if self.lab.now().as_millis() > MAX_DURATION_MS || self.lab.world().events() > MAX_EVENTS {
-            return Err(ExperimentError::Endless(self.lines.last().cloned().unwrap_or_default()));
+            let line = self.lines.last().map_or("", String::as_str);
+            return Err(ExperimentError::Endless(self.with_errors(line)));
         }
         for _ in 0..SLICE_POLLS {
             if !self.is_at_prompt {
@@ -60,7 +70,7 @@ impl Run {
                 self.is_at_prompt = self.lab.running().iter().all(Option::is_none);
             }
         }
-        self.lab.take_chunks();
+        self.lab.take_chunks().iter().for_each(|chunk| self.output.push(chunk));
         Ok(self.is_at_prompt)
     }
 }

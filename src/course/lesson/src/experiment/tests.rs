@@ -131,6 +131,44 @@ fn the_check_compares_sentences_plots_and_goals_with_the_results() {
 }
 
 #[test]
+fn the_listing_shows_the_errors_of_the_script() {
+    let listing = |line: &str| {
+        let mut experiment = experiment("more-partitions");
+        experiment.script = format!("{line}\n{}", experiment.script);
+        ExperimentRunner::new(experiment).run(&[0]).unwrap()
+    };
+    let clean = listing("echo fine >&2");
+    assert_eq!(clean.to_string().lines().count(), 2, "{clean}");
+    assert!(format!("{clean:#}").contains("Created topic parcels."), "{clean:#}");
+    for (line, error) in [
+        ("order-produser; true", "order-produser: command not found"),
+        ("echo a | | b", "syntax error near unexpected token"),
+        ("cat missing; true", "missing: No such file or directory"),
+        ("fault kil 1; true", "kil"),
+        ("order-producer --cont 3 &", "exited with status 1: order-producer --cont 3"),
+        ("kafka-topics.sh --lst", "exited with status 1: kafka-topics.sh --lst"),
+        ("kafka-topics.sh --bootstrap-server localhost:9092 --delete --topic t", "Topic 't' does not exist"),
+    ] {
+        let text = listing(line).to_string();
+        assert!(text.contains(error), "{line}: {text}");
+    }
+}
+
+#[test]
+fn findings_name_the_mistake_in_a_script_or_a_measure() {
+    let measure = |of: &str| format!("measure = [{{ name = \"extra\", of = \"{of}\" }}, ");
+    for (right, wrong, message) in [
+        ("--partitions %{partitions}", "--partition-count %{partitions}", "exited with status 1: kafka-topics.sh"),
+        ("order-producer --topic parcels --keys $KEYS", "order-produser", "order-produser: command not found"),
+        ("measure = [", &measure("records parcel"), "the measure extra has no value in any run"),
+        ("measure = [", &measure("records parcels %{moved}"), "the names available here are: partitions"),
+    ] {
+        let found = findings(right, wrong);
+        assert!(found.contains(message), "{wrong}: {found}");
+    }
+}
+
+#[test]
 fn filling_arbitrary_placeholder_tokens_does_not_panic() {
     let values = Values(vec![("n".to_owned(), "1".to_owned()), ("m".to_owned(), "2".to_owned())]);
     assert_eq!(values.fill("%{n} %{n|is|are}, %{m} %{m|is|are} {n}").unwrap(), "1 is, 2 are {n}");

@@ -37,7 +37,10 @@ impl Values {
 
     fn get(&self, name: &str) -> Result<&str, ExperimentError> {
         let found = self.0.iter().find(|(other, _)| other == name);
-        found.map(|(_, value)| value.as_str()).ok_or_else(|| ExperimentError::Invalid(format!("unknown name {name:?}")))
+        found.map(|(_, value)| value.as_str()).ok_or_else(|| {
+            let names = Vec::from_iter(self.0.iter().map(|(name, _)| name.as_str())).join(", ");
+            ExperimentError::Invalid(format!("unknown name {name:?}; the names available here are: {names}"))
+        })
     }
 
     /// Replaces `%{NAME}` with its value, and `%{NAME|ONE|OTHER}` with `ONE` if the value is 1, or else `OTHER`.
