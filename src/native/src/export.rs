@@ -28,7 +28,7 @@ pub struct Options {
 pub fn main(options: &Options) -> ExitCode {
     match run(&options.from, &options.out) {
         Ok(()) => {
-            println!("{}", msg!(cli_export_done, readme = options.out.join("README.txt").display()));
+            crate::stdout::print(msg!(cli_export_done, readme = options.out.join("README.txt").display()));
             ExitCode::SUCCESS
         }
         Err(reason) => {

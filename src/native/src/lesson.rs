@@ -1,6 +1,6 @@
 //! `ottla lesson check`: runs lessons and reports where their behaviour differs from their text.
 
-use crate::messages::msg;
+use crate::{messages::msg, stdout::print};
 use ottla_lesson::{CheckOptions, ErrorIndex, LessonDefinition, LessonError, glossary, parse_glossary};
 use std::{
     path::{Path, PathBuf},
@@ -64,11 +64,11 @@ pub fn main(options: &Options) -> ExitCode {
     let check_options = CheckOptions { errors: errors.as_ref(), max_runs: options.runs, is_quick: options.quick };
     let check = |path: &Path| findings(path, check_options);
     ottla_files::each(&lessons, ottla_files::processors(), check, |path, findings| {
-        println!("{} {}", if findings.is_empty() { "ok  " } else { "FAIL" }, path.display());
-        findings.iter().for_each(|finding| println!("       {finding}"));
+        print(format_args!("{} {}", if findings.is_empty() { "ok  " } else { "FAIL" }, path.display()));
+        findings.iter().for_each(|finding| print(format_args!("       {finding}")));
         failed += usize::from(!findings.is_empty());
     });
-    println!("{}", msg!(cli_lesson_summary, passed = lessons.len() - failed, failed));
+    print(msg!(cli_lesson_summary, passed = lessons.len() - failed, failed));
     if failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 

@@ -1,6 +1,6 @@
 //! `ottla lesson try`: types standard input into a challenge or a lesson, and prints the verdicts.
 
-use crate::messages::msg;
+use crate::{messages::msg, stdout::print};
 use ottla_lab::{Lab, protocol::messages::CheckOutcome};
 use ottla_lesson::{LessonDefinition, Step};
 use std::{
@@ -39,14 +39,14 @@ fn run(options: &Options) -> Result<bool, Box<dyn Error>> {
     let lesson = crate::lesson::load(&options.lesson)?;
     if options.prove {
         let findings = lesson.prove_variant(options.variant, false);
-        findings.iter().for_each(|finding| println!("{}", finding.0));
+        findings.iter().for_each(|finding| print(&finding.0));
         return Ok(findings.is_empty());
     }
     let mut bytes = Vec::new();
     io::stdin().read_to_end(&mut bytes)?;
     let text = ottla_lab::text_of(&bytes)?;
     if lesson.steps().next().is_some() {
-        println!("{}", lesson.try_tasks(&text, options.verbose).map_err(|finding| finding.0)?);
+        print(lesson.try_tasks(&text, options.verbose).map_err(|finding| finding.0)?);
         return Ok(true);
     }
     attempt(&lesson, steps(&text)?, options)
@@ -71,16 +71,16 @@ fn attempt(lesson: &LessonDefinition, steps: Vec<Step>, options: &Options) -> Re
         if let Some(mut copy) = check.advance().filter(|_| options.verbose) {
             let (seconds, events) =
                 (copy.now().millis_since(lab.now()) / 1000, copy.world().events() - lab.world().events());
-            println!("--- {}", msg!(cli_lesson_try_run, seconds, events));
+            print(format_args!("--- {}", msg!(cli_lesson_try_run, seconds, events)));
             print_terminals(&mut copy);
         }
     }
     for requirement in &check.report().requirements {
         let has_passed = requirement.runs.iter().all(|run| *run == CheckOutcome::Passed);
-        println!("{} {}", if has_passed { "ok  " } else { "FAIL" }, requirement.text);
+        print(format_args!("{} {}", if has_passed { "ok  " } else { "FAIL" }, requirement.text));
         for run in &requirement.runs {
             if let CheckOutcome::Failed(reason) = run {
-                println!("       {reason}");
+                print(format_args!("       {reason}"));
             }
         }
     }
@@ -95,13 +95,13 @@ fn print_dashboard(lesson: &LessonDefinition, lab: &Lab) {
     for panel in dashboard.panels {
         let periods = panel.values.chunks(panel.values.len().div_ceil(VALUES).max(1));
         let peaks: Vec<String> = periods.filter_map(|values| values.iter().max().map(i64::to_string)).collect();
-        println!("{}: {}", panel.title, peaks.join(" "));
+        print(format_args!("{}: {}", panel.title, peaks.join(" ")));
     }
     let statuses = dashboard.applications.iter().map(|row| format!("{} {:?}", row.name, row.status));
-    println!("{}", Vec::from_iter(statuses).join(", "));
-    println!("{}", msg!(cli_lesson_try_run, seconds = lab.now().as_millis() / 1000, events = lab.world().events()));
+    print(Vec::from_iter(statuses).join(", "));
+    print(msg!(cli_lesson_try_run, seconds = lab.now().as_millis() / 1000, events = lab.world().events()));
 }
 
 fn print_terminals(lab: &mut Lab) {
-    println!("{}", lab.take_chunks().into_iter().map(|chunk| chunk.text).collect::<String>());
+    print(lab.take_chunks().into_iter().map(|chunk| chunk.text).collect::<String>());
 }

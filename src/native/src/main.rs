@@ -17,6 +17,7 @@ mod passwords;
 mod python;
 mod serve;
 mod sh;
+mod stdout;
 
 mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));

@@ -8,6 +8,8 @@ mod course;
 mod export;
 #[path = "fault_test.rs"]
 mod fault_test;
+#[path = "lesson_commands.rs"]
+mod lesson_commands;
 #[path = "options.rs"]
 mod options;
 #[path = "python_consumer.rs"]

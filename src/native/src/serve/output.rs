@@ -2,6 +2,7 @@
 //! output is closed.
 
 use super::{control::Reply, security::Security};
+use crate::stdout::print;
 use ottla_lab::{Lab, NodeKind};
 use serde_json::json;
 use std::{
@@ -73,10 +74,6 @@ impl Output {
             (Output::Json, Reply::Failed(error)) => print(json!({ "ok": false, "error": error })),
         }
     }
-}
-
-fn print(line: impl Display) {
-    writeln!(io::stdout(), "{line}").ok();
 }
 
 /// Writes a line to standard error.
