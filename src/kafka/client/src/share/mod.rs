@@ -132,7 +132,7 @@ impl ShareConsumer {
         })
     }
 
-    /// Subscribes to these topics.
+    /// Subscribes to these topics. Call it before the first poll: the subscription is sent only when the member joins.
     pub fn subscribe(&mut self, topics: &[String]) {
         self.topics = topics.iter().cloned().collect();
         topics.iter().for_each(|topic| self.network.metadata.add_topic(topic, Time::MAX));

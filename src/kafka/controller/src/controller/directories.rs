@@ -13,7 +13,7 @@ use ottla_wire::messages::{AssignReplicasToDirsRequest, AssignReplicasToDirsResp
 use ottla_wire::{ErrorCode, Uuid};
 
 /// The reserved ID for a replica that has no directory yet. Kafka's `DirectoryId` also reserves IDs for lost and migrating
-/// replicas.
+/// replicas, but numbers the three differently. A broker has one log directory here, so it never reports them.
 const UNASSIGNED: Uuid = Uuid::nil();
 const LOST: Uuid = Uuid::from_u128(1);
 const MIGRATING: Uuid = Uuid::from_u128(2);
