@@ -37,7 +37,9 @@ fn problems(experiment: &Experiment) -> Vec<String> {
         }
     }
     for (index, measure) in experiment.measure.iter().enumerate() {
-        if runs.iter().all(|(_, outcome)| outcome.measures[index] == NONE) {
+        if runs.iter().all(|(_, outcome)| outcome.without_subject.contains(&measure.name)) {
+            problems.push(format!("the measure {} names a topic or group that no run has", measure.name));
+        } else if runs.iter().all(|(_, outcome)| outcome.measures[index] == NONE) {
             problems.push(format!("the measure {} has no value in any run", measure.name));
         }
     }

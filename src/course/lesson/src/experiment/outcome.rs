@@ -29,6 +29,9 @@ pub struct ExperimentOutcome {
     /// The parameters and measures as `name=value` pairs, for messages to lesson authors.
     #[serde(skip)]
     pub(super) values: String,
+    /// The names of the measures whose topic or group does not exist.
+    #[serde(skip)]
+    pub(super) without_subject: Vec<String>,
     /// The script's errors, which can be intended.
     #[serde(skip)]
     pub(super) errors: Vec<String>,
@@ -41,9 +44,14 @@ impl ExperimentOutcome {
         let (facts, inserts) = (Facts::from_lab(&run.lab), Values::inserts(experiment, choice)?);
         let input = FigureInput { facts: &facts, marks: &run.marks, actors: &experiment.actors, name: "", count: 0 };
         let figure = Figure::draw(&inserts.fill(&experiment.figure)?, input)?;
+        let mut without_subject = Vec::new();
         let read = |measure: &ExperimentMeasure| {
             let value = match &measure.of {
-                Some(text) => Measure::parse(&inserts.fill(text)?)?.read(&facts),
+                Some(text) => {
+                    let parsed = Measure::parse(&inserts.fill(text)?)?;
+                    without_subject.extend(parsed.lacks_subject(&facts).then(|| measure.name.clone()));
+                    parsed.read(&facts)
+                }
                 None => figure.total(&measure.name)?.map(|total| total.to_string()),
             };
             Ok(value.unwrap_or_else(|| NONE.to_owned()))
@@ -62,8 +70,18 @@ impl ExperimentOutcome {
         let link =
             Link { journal: run.lab.journal(), at_us: run.lab.now().as_micros(), lesson: None, says: description };
         let link = link.to_text().map_err(|error| ExperimentError::Invalid(error.to_string()))?;
-        let (values, errors, terminal) = (values.describe(), run.output.errors(&run.lab), run.output.text.clone());
-        Ok(ExperimentOutcome { measures, sentences, meets_goal, figure, link, values, errors, terminal })
+        let (values, errors, terminal) = (values.describe(), run.output.errors(&facts), run.output.text.clone());
+        Ok(ExperimentOutcome {
+            measures,
+            sentences,
+            meets_goal,
+            figure,
+            link,
+            values,
+            without_subject,
+            errors,
+            terminal,
+        })
     }
 }
 

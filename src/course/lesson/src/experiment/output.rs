@@ -1,9 +1,7 @@
 //! What a script printed, for its author. Learners see it only if they open the run.
 
-use ottla_lab::{
-    Lab,
-    protocol::{Severity, TerminalChunk},
-};
+use crate::Facts;
+use ottla_lab::protocol::{Severity, TerminalChunk};
 
 /// Output is no longer collected once it has reached this size.
 const MAX_TEXT_BYTES: usize = 100_000;
@@ -36,13 +34,14 @@ impl Output {
         }
     }
 
-    /// The first error messages, and then the first programs that failed.
-    pub(super) fn errors(&self, lab: &Lab) -> Vec<String> {
-        let failures = lab.activity().commands().iter().filter_map(|command| {
+    /// The first error messages, the first programs that failed, and the auto-created topics, whose names may be mistyped.
+    pub(super) fn errors(&self, facts: &Facts<'_>) -> Vec<String> {
+        let failures = facts.activity.commands().iter().filter_map(|command| {
             let (_, status) = command.ended.filter(|(_, status)| (1..SIGNAL_STATUS).contains(status))?;
             Some(format!("exited with status {status}: {}", command.line))
         });
-        self.messages.iter().cloned().chain(failures.take(MAX_LISTED)).collect()
+        let topics = facts.auto_created_topics().into_iter().map(|topic| format!("the topic {topic} was auto-created"));
+        self.messages.iter().cloned().chain(failures.take(MAX_LISTED)).chain(topics).collect()
     }
 }
 

@@ -4,7 +4,7 @@ use super::{
     ExperimentError,
     output::{self, Output},
 };
-use crate::LessonLab;
+use crate::{Facts, LessonLab};
 use ottla_lab::{Lab, protocol::LabInput};
 use ottla_world::Time;
 
@@ -55,7 +55,7 @@ impl Run {
 
     /// Appends the script's errors to the reason why the run has no result, since they are its likely cause.
     pub(super) fn with_errors(&self, reason: &str) -> String {
-        format!("{reason}{}", output::list(&self.output.errors(&self.lab)))
+        format!("{reason}{}", output::list(&self.output.errors(&Facts::from_lab(&self.lab))))
     }
 
     /// Advances time by one slice. Returns whether the shell is ready for the next line.

@@ -90,6 +90,25 @@ fn a_figure_that_would_omit_records_is_refused() {
 }
 
 #[test]
+fn records_beyond_a_consumers_limit_are_not_drawn_as_consumed() {
+    for consumer in [
+        "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --from-beginning --max-messages 4",
+        "kcat -b localhost:9092 -C -t orders -c 4",
+    ] {
+        let mut experiment = experiment("offsets");
+        let (setup, _) = experiment.script.split_once("kafka-console-consumer.sh").unwrap();
+        experiment.script = format!("{setup}{consumer}");
+        let outcome = ExperimentRunner::new(experiment).run(&[0, 0]).unwrap();
+        assert_eq!(outcome.measures[0], "4", "{outcome:#}");
+        let figure = serde_json::to_value(&outcome.figure).unwrap();
+        for cell in figure["rows"].as_array().unwrap().iter().flat_map(|row| row["cells"].as_array().unwrap()) {
+            let is_printed = format!("{outcome:#}").contains(cell["text"].as_str().unwrap());
+            assert_eq!(cell["tone"] == "solid", is_printed, "{cell}\n{outcome:#}");
+        }
+    }
+}
+
+#[test]
 fn the_link_replays_the_run_and_the_lab_counts_the_same_loss() {
     let link = Link::parse(&outcome("acks", &["1", "2", "7"]).link).unwrap();
     let lab = Lab::replay(&link.journal).unwrap();
@@ -144,6 +163,7 @@ fn the_listing_shows_the_errors_of_the_script() {
         ("order-produser; true", "order-produser: command not found"),
         ("echo a | | b", "syntax error near unexpected token"),
         ("cat missing; true", "missing: No such file or directory"),
+        ("order-producer --topic parcel --count 1", "the topic parcel was auto-created"),
         ("fault kil 1; true", "kil"),
         ("order-producer --cont 3 &", "exited with status 1: order-producer --cont 3"),
         ("kafka-topics.sh --lst", "exited with status 1: kafka-topics.sh --lst"),
@@ -160,7 +180,10 @@ fn findings_name_the_mistake_in_a_script_or_a_measure() {
     for (right, wrong, message) in [
         ("--partitions %{partitions}", "--partition-count %{partitions}", "exited with status 1: kafka-topics.sh"),
         ("order-producer --topic parcels --keys $KEYS", "order-produser", "order-produser: command not found"),
-        ("measure = [", &measure("records parcel"), "the measure extra has no value in any run"),
+        ("measure = [", &measure("leader parcels 99"), "the measure extra has no value in any run"),
+        ("measure = [", &measure("acknowledged parcel"), "extra names a topic or group that no run has"),
+        ("measure = [", &measure("members nobody"), "extra names a topic or group that no run has"),
+        ("keys parcels", "key parcels", "the figures are: offsets TOPIC"),
         ("measure = [", &measure("records parcels %{moved}"), "the names available here are: partitions"),
     ] {
         let found = findings(right, wrong);

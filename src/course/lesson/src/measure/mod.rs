@@ -54,6 +54,15 @@ impl Measure {
         MEASURES[self.index].1(Reading { facts, args: &self.arguments() })
     }
 
+    /// Whether its topic or group is unknown to the cluster. Some measures are 0 then.
+    pub(crate) fn lacks_subject(&self, facts: &Facts<'_>) -> bool {
+        let Arguments { topic, group, .. } = self.arguments();
+        let had_records = facts.activity.acknowledged().keys().any(|(name, _)| name == topic);
+        let has_topic = topic.is_empty() || had_records || facts.topic(topic).is_some();
+        let has_group = group.is_empty() || facts.view.groups.iter().any(|row| row.id == group);
+        !(has_topic && has_group)
+    }
+
     /// The current value as a clause, such as "orders has 3 partitions".
     fn describe(&self, facts: &Facts<'_>) -> String {
         self.describe_value(self.read(facts).as_deref())

@@ -86,7 +86,7 @@ impl TopicPredicate {
                 })
             }
             TopicPredicate::MadeByWriting { at_least } => {
-                let created = facts.auto_created_topics();
+                let created = facts.auto_created_topics().len() as u64;
                 done_if(created >= u64::from(*at_least), || {
                     msg!(goal_topics_auto_created, count = created, wanted = at_least)
                 })
@@ -119,15 +119,14 @@ impl Facts<'_> {
         self.view.topics.iter().find(|topic| topic.name == name)
     }
 
-    fn auto_created_topics(&self) -> u64 {
+    /// The topics that have been produced to, although no client asked to create them.
+    pub(crate) fn auto_created_topics(&self) -> OrderedSet<&str> {
         let was_created_explicitly = |topic: &str| {
             let mut creations = self.activity.client_history().creations().iter();
             creations.any(|creation| creation.topics.iter().any(|name| name == topic))
         };
         let written = self.activity.acknowledged().keys().map(|(topic, _)| topic.as_str());
-        let written: OrderedSet<&str> =
-            written.filter(|topic| self.topic(topic).is_some() && !was_created_explicitly(topic)).collect();
-        written.len() as u64
+        written.filter(|topic| self.topic(topic).is_some() && !was_created_explicitly(topic)).collect()
     }
 
     fn requested_missing_topic(&self) -> bool {

@@ -5,17 +5,18 @@ use crate::messages::msg;
 use ottla_collections::OrderedSet;
 use ottla_lab::protocol::{PartitionRow, RecordCell};
 
-/// Each partition's records, with those that a consumer fetched highlighted.
+/// Each partition's records, with the consumed ones highlighted.
 pub(super) fn offsets(input: FigureInput<'_>) -> Option<Figure> {
     let row = |partition: &PartitionRow| {
         let log = input.log(partition.leader?, partition.partition)?;
         let cell = |record: &RecordCell| {
-            let is_fetched =
-                input.fetched().any(|observed| (observed.partition, observed.offset) == (log.partition, record.offset));
-            let tone = if is_fetched { Tone::Solid } else { Tone::Faded };
+            let is_consumed = input
+                .consumed()
+                .any(|observed| (observed.partition, observed.offset) == (log.partition, record.offset));
+            let tone = if is_consumed { Tone::Solid } else { Tone::Faded };
             let cell = FigureCell::column(record.offset as u32, tone, record.value.clone().unwrap_or_default());
             let consumed = FigureCell { actor: Some(input.actor(0)), ..cell.clone() };
-            if is_fetched { consumed.with_note(msg!(experiment_consumed)) } else { cell }
+            if is_consumed { consumed.with_note(msg!(experiment_consumed)) } else { cell }
         };
         let end = FigureCell::column(log.log_end_offset as u32, Tone::Absent, msg!(experiment_log_end));
         let title = msg!(experiment_partition, partition = log.partition);
@@ -26,7 +27,7 @@ pub(super) fn offsets(input: FigureInput<'_>) -> Option<Figure> {
     Some(Figure {
         caption: msg!(experiment_offsets, topic = input.name),
         ticks: (0..length).map(|offset| (offset, msg!(experiment_offset, offset))).collect(),
-        totals: vec![("consumed", count(input.fetched()))],
+        totals: vec![("consumed", count(input.consumed()))],
         length,
         rows,
         ..Figure::default()

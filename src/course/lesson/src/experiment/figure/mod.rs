@@ -6,7 +6,8 @@ mod timelines;
 mod windows;
 
 use super::ExperimentError;
-use crate::{Facts, comparison::SyntaxError, measure::check_arguments};
+use crate::{Facts, comparison::SyntaxError, measure::check_arguments, task::record_limit};
+use ottla_collections::OrderedSet;
 use ottla_lab::{
     ObservedRecord,
     protocol::{MAX_CELLS, ReplicaStrip},
@@ -110,7 +111,10 @@ impl Figure {
         let mut words = text.split_whitespace();
         let kind = words.next();
         let found = FIGURES.iter().find(|(form, _)| form.split(' ').next() == kind);
-        let (form, draw) = found.ok_or_else(|| ExperimentError::Invalid(format!("unknown figure {text:?}")))?;
+        let (form, draw) = found.ok_or_else(|| {
+            let forms = Vec::from_iter(FIGURES.iter().map(|(form, _)| *form)).join(", ");
+            ExperimentError::Invalid(format!("unknown figure {text:?}; the figures are: {forms}"))
+        })?;
         check_arguments(text, form)?;
         let name = words.next().unwrap_or_default();
         let count = words.next().map_or(Some(0), |word| word.parse().ok().filter(|count| *count <= MAX_COLUMNS));
@@ -185,6 +189,16 @@ impl<'a> FigureInput<'a> {
     /// The records of the topic that consumers fetched, in order.
     fn fetched(self) -> impl Iterator<Item = &'a ObservedRecord> {
         self.facts.activity.record_history().delivered().iter().filter(move |record| record.topic == self.name)
+    }
+
+    /// The fetched records, without those beyond a consumer's limit, such as `--max-messages`.
+    fn consumed(self) -> impl Iterator<Item = &'a ObservedRecord> {
+        let consumers: OrderedSet<_> = self.fetched().map(|record| record.pid).collect();
+        consumers.into_iter().flat_map(move |pid| {
+            let command = self.facts.activity.commands().iter().find(|command| command.pid == pid);
+            let limit = command.map_or(usize::MAX, |command| record_limit(&command.line));
+            self.fetched().filter(move |record| record.pid == pid).take(limit)
+        })
     }
 
     /// The wall-clock time of a moment in the run.
