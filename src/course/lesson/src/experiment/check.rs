@@ -1,13 +1,33 @@
 //! The part of `lesson check` that runs every combination of an experiment's values.
 
-use super::{ExperimentOutcome, ExperimentRunner, output, values::Values};
+use super::{
+    ExperimentOutcome, ExperimentRunner, output,
+    values::{PLACEHOLDER_START, Values},
+};
 use crate::{Finding, comparison::NONE};
 use ottla_prose::Experiment;
 
 type Runs = [(Vec<usize>, ExperimentOutcome)];
 
 pub(crate) fn check(experiment: &Experiment) -> Vec<Finding> {
-    problems(experiment).into_iter().map(|problem| Finding(format!("[experiment]: {problem}"))).collect()
+    let problems = misplaced_placeholders(experiment).chain(problems(experiment));
+    problems.map(|problem| Finding(format!("[experiment]: {problem}"))).collect()
+}
+
+/// Reports the placeholders that the page would show as they are written.
+fn misplaced_placeholders(experiment: &Experiment) -> impl Iterator<Item = String> {
+    let mut plain = vec![&experiment.question, &experiment.text];
+    plain.extend(experiment.goal.iter().map(|goal| &goal.text));
+    plain.extend(experiment.handle.iter().flat_map(|handle| handle.note.iter().chain([&handle.label])));
+    plain.extend(experiment.measure.iter().flat_map(|measure| measure.note.iter().chain(&measure.unit)));
+    plain.retain(|text| text.contains(PLACEHOLDER_START));
+    let labels = experiment.measure.iter().filter_map(|measure| {
+        let (name, label) = (&measure.name, measure.label.as_ref()?);
+        let own_value = Values(vec![(name.clone(), String::new())]);
+        let is_wrong = own_value.fill(label).is_err() || label.contains(&format!("%{{{name}}}"));
+        is_wrong.then(|| format!("the label {label:?} can only have the placeholder %{{{name}|ONE|SEVERAL}}"))
+    });
+    plain.into_iter().map(|text| format!("{text:?} cannot have placeholders")).chain(labels)
 }
 
 fn problems(experiment: &Experiment) -> Vec<String> {
@@ -21,7 +41,15 @@ fn problems(experiment: &Experiment) -> Vec<String> {
             }
         }
     }
-    let mut problems: Vec<String> = runs.iter().flat_map(|(_, outcome)| run_problems(experiment, outcome)).collect();
+    let mut problems = Vec::new();
+    for (index, measure) in experiment.measure.iter().enumerate() {
+        if runs.iter().all(|(_, outcome)| outcome.without_subject.contains(&measure.name)) {
+            problems.push(format!("the measure {} names a topic or group that no run has", measure.name));
+        } else if runs.iter().all(|(_, outcome)| outcome.measures[index] == NONE) {
+            problems.push(format!("the measure {} has no value in any run", measure.name));
+        }
+    }
+    problems.extend(runs.iter().flat_map(|(_, outcome)| run_problems(experiment, outcome)));
     for (index, sentence) in (0..).zip(&experiment.sentence) {
         if runs.iter().flat_map(|(_, outcome)| &outcome.sentences).all(|(matched, _)| *matched != index) {
             problems.push(format!("no run fits the sentence {:?}", sentence.say));
@@ -34,13 +62,6 @@ fn problems(experiment: &Experiment) -> Vec<String> {
         };
         if !runs.iter().any(differs) {
             problems.push(format!("the handle {} changes no result", handle.name));
-        }
-    }
-    for (index, measure) in experiment.measure.iter().enumerate() {
-        if runs.iter().all(|(_, outcome)| outcome.without_subject.contains(&measure.name)) {
-            problems.push(format!("the measure {} names a topic or group that no run has", measure.name));
-        } else if runs.iter().all(|(_, outcome)| outcome.measures[index] == NONE) {
-            problems.push(format!("the measure {} has no value in any run", measure.name));
         }
     }
     problems.extend(goal_problem(experiment, &runs));

@@ -177,12 +177,17 @@ fn the_listing_shows_the_errors_of_the_script() {
 #[test]
 fn findings_name_the_mistake_in_a_script_or_a_measure() {
     let measure = |of: &str| format!("measure = [{{ name = \"extra\", of = \"{of}\" }}, ");
+    let label = |text: &str| measure(&format!("records parcels\", label = \"{text}"));
+    assert_eq!(findings("measure = [", &label("%{extra|record|records}")), "");
     for (right, wrong, message) in [
         ("--partitions %{partitions}", "--partition-count %{partitions}", "exited with status 1: kafka-topics.sh"),
         ("order-producer --topic parcels --keys $KEYS", "order-produser", "order-produser: command not found"),
         ("measure = [", &measure("leader parcels 99"), "the measure extra has no value in any run"),
         ("measure = [", &measure("acknowledged parcel"), "extra names a topic or group that no run has"),
         ("measure = [", &measure("members nobody"), "extra names a topic or group that no run has"),
+        ("measure = [", &label("%{exta|a|b}"), "can only have the placeholder %{extra|ONE|SEVERAL}"),
+        ("measure = [", &label("%{extra}"), "can only have the placeholder"),
+        ("[experiment]\nquestion = \"", "[experiment]\nquestion = \"%{moved} ", "cannot have placeholders"),
         ("keys parcels", "key parcels", "the figures are: offsets TOPIC"),
         ("measure = [", &measure("records parcels %{moved}"), "the names available here are: partitions"),
     ] {
