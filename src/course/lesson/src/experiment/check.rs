@@ -27,7 +27,13 @@ fn misplaced_placeholders(experiment: &Experiment) -> impl Iterator<Item = Strin
         let is_wrong = own_value.fill(label).is_err() || label.contains(&format!("%{{{name}}}"));
         is_wrong.then(|| format!("the label {label:?} can only have the placeholder %{{{name}|ONE|SEVERAL}}"))
     });
-    plain.into_iter().map(|text| format!("{text:?} cannot have placeholders")).chain(labels)
+    let handles = experiment.handle.iter().map(|handle| &handle.name);
+    let without_percent = handles.chain(experiment.measure.iter().map(|measure| &measure.name)).filter_map(|name| {
+        let mut texts = experiment.sentence.iter().map(|sentence| &sentence.say);
+        let text = texts.find(|text| text.replace(PLACEHOLDER_START, "").contains(&format!("{{{name}}}")))?;
+        Some(format!("write the placeholder as %{{{name}}} in {text:?}"))
+    });
+    plain.into_iter().map(|text| format!("{text:?} cannot have placeholders")).chain(labels).chain(without_percent)
 }
 
 fn problems(experiment: &Experiment) -> Vec<String> {
@@ -44,7 +50,8 @@ fn problems(experiment: &Experiment) -> Vec<String> {
     let mut problems = Vec::new();
     for (index, measure) in experiment.measure.iter().enumerate() {
         if runs.iter().all(|(_, outcome)| outcome.without_subject.contains(&measure.name)) {
-            problems.push(format!("the measure {} names a topic or group that no run has", measure.name));
+            let text = measure.of.as_deref().unwrap_or_default();
+            problems.push(format!("the measure `{text}` names a topic or group that no run has"));
         } else if runs.iter().all(|(_, outcome)| outcome.measures[index] == NONE) {
             problems.push(format!("the measure {} has no value in any run", measure.name));
         }

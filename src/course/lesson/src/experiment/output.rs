@@ -40,7 +40,9 @@ impl Output {
             let (_, status) = command.ended.filter(|(_, status)| (1..SIGNAL_STATUS).contains(status))?;
             Some(format!("exited with status {status}: {}", command.line))
         });
-        let topics = facts.auto_created_topics().into_iter().map(|topic| format!("the topic {topic} was auto-created"));
+        let names = facts.view.topics.iter().map(|topic| &topic.name);
+        let auto_created = names.filter(|name| !name.starts_with("__") && !facts.was_created_explicitly(name));
+        let topics = auto_created.map(|topic| format!("the topic {topic} was auto-created"));
         self.messages.iter().cloned().chain(failures.take(MAX_LISTED)).chain(topics).collect()
     }
 }

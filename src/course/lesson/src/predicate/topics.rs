@@ -86,7 +86,7 @@ impl TopicPredicate {
                 })
             }
             TopicPredicate::MadeByWriting { at_least } => {
-                let created = facts.auto_created_topics().len() as u64;
+                let created = facts.auto_created_topics();
                 done_if(created >= u64::from(*at_least), || {
                     msg!(goal_topics_auto_created, count = created, wanted = at_least)
                 })
@@ -119,14 +119,17 @@ impl Facts<'_> {
         self.view.topics.iter().find(|topic| topic.name == name)
     }
 
-    /// The topics that have been produced to, although no client asked to create them.
-    pub(crate) fn auto_created_topics(&self) -> OrderedSet<&str> {
-        let was_created_explicitly = |topic: &str| {
-            let mut creations = self.activity.client_history().creations().iter();
-            creations.any(|creation| creation.topics.iter().any(|name| name == topic))
-        };
+    /// Whether a client asked to create the topic.
+    pub(crate) fn was_created_explicitly(&self, topic: &str) -> bool {
+        let mut creations = self.activity.client_history().creations().iter();
+        creations.any(|creation| creation.topics.iter().any(|name| name == topic))
+    }
+
+    fn auto_created_topics(&self) -> u64 {
         let written = self.activity.acknowledged().keys().map(|(topic, _)| topic.as_str());
-        written.filter(|topic| self.topic(topic).is_some() && !was_created_explicitly(topic)).collect()
+        let written: OrderedSet<&str> =
+            written.filter(|topic| self.topic(topic).is_some() && !self.was_created_explicitly(topic)).collect();
+        written.len() as u64
     }
 
     fn requested_missing_topic(&self) -> bool {
