@@ -165,15 +165,24 @@ fn the_readme_lists_an_external_listener_as_a_difference() {
 }
 
 #[test]
-fn a_topics_retention_applies_without_a_live_leader() {
-    let mut lab = two_broker_lab();
-    SHELL.ok(
-        &mut lab,
-        &format!("kafka-topics.sh {SERVER} --create --topic t --replica-assignment 2 --config retention.ms=3600000"),
-    );
-    SHELL.ok(&mut lab, &format!("echo a | kafka-console-producer.sh {SERVER} --topic t"));
-    lab.apply(&LabInput::Node { node: 2, action: NodeAction::Kill });
-    let timestamp: i64 = file(&lab, "records.tsv").lines().last().unwrap().split('\t').nth(2).unwrap().parse().unwrap();
-    let expiry_and_newest = format!(" {} {timestamp}\n", timestamp + 3_600_000);
-    assert!(file(&lab, "load.sh").contains(&expiry_and_newest));
+fn topic_and_broker_retention_apply_without_a_live_leader() {
+    for (change, retention_ms) in [
+        (None, 7_200_000),
+        (Some("--broker-defaults --add-config log.retention.ms=600000"), 600_000),
+        (Some("--broker 2 --add-config log.retention.ms=900000"), 900_000),
+        (Some("--topic t --add-config retention.ms=3600000"), 3_600_000),
+    ] {
+        let settings = [("log.retention.hours".to_owned(), "2".to_owned())].into();
+        let mut lab = ready_lab(LabConfig { brokers: 2, controllers: 1, settings, ..LabConfig::default() });
+        SHELL.ok(&mut lab, &format!("kafka-topics.sh {SERVER} --create --topic t --replica-assignment 2"));
+        if let Some(change) = change {
+            SHELL.ok(&mut lab, &format!("kafka-configs.sh {SERVER} --alter {change}"));
+        }
+        SHELL.ok(&mut lab, &format!("echo a | kafka-console-producer.sh {SERVER} --topic t"));
+        lab.apply(&LabInput::Node { node: 2, action: NodeAction::Kill });
+        let records = file(&lab, "records.tsv");
+        let timestamp: i64 = records.lines().last().unwrap().split('\t').nth(2).unwrap().parse().unwrap();
+        let expiry_and_newest = format!(" {} {timestamp}\n", timestamp + retention_ms);
+        assert!(file(&lab, "load.sh").contains(&expiry_and_newest), "{change:?}");
+    }
 }

@@ -41,6 +41,7 @@ mod zookeeper;
 pub use config::BrokerConfig;
 pub use metrics::{BrokerMeters, BrokerMetrics, TopicMeter};
 pub use node::BrokerNode;
+pub use replica::LogDefaults;
 pub use request_metrics::{Histogram, RequestMetrics, RequestTimes, RequestType};
 pub use view::{
     BrokerStateName, BrokerView, DuplicateBatch, FollowerProgress, GroupKind, GroupView, MemberView, PartitionView,

@@ -6,12 +6,9 @@
 
 use super::text::field;
 use crate::{Cluster, Lab};
-use ottla_broker::ReplicaMarks;
-use ottla_controller::{
-    MetadataImage,
-    image::{ConfigResource, PartitionState},
-};
-use ottla_log::{AbortedTransaction, LogConfig, LogStartOffsets, PartitionLog, Shutdown};
+use ottla_broker::{LogDefaults, ReplicaMarks};
+use ottla_controller::{MetadataImage, image::PartitionState};
+use ottla_log::{AbortedTransaction, LogStartOffsets, PartitionLog, Shutdown};
 use ottla_records::{Batch, BatchHeader, Batches, Limits};
 use ottla_world::{Disk, World};
 use std::{borrow::Cow, collections::VecDeque};
@@ -95,11 +92,8 @@ impl<'w> Replica<'w> {
         if let (Some(marks), Some(host)) = (leader, cluster.host(state.leader)) {
             return Some(from_leader(marks, world.disk(host)));
         }
-        // Only a running broker knows its own defaults, so Kafka's apply here.
-        let overrides = image.configs(&ConfigResource::Topic(topic.to_owned()));
-        let config = overrides.and_then(|overrides| LogConfig::from_configs(overrides).ok()).unwrap_or_default();
         let replicas =
-            state.replicas.iter().filter_map(|node| open_from_disk(world, cluster, *node, topic, partition, &config));
+            state.replicas.iter().filter_map(|node| open_from_disk(world, cluster, *node, topic, partition, image));
         replicas.max_by_key(|replica| (replica.log.latest_epoch(), replica.end))
     }
 
@@ -227,7 +221,7 @@ fn open_from_disk<'w>(
     node: i32,
     topic: &str,
     partition: i32,
-    config: &LogConfig,
+    image: &MetadataImage,
 ) -> Option<Replica<'w>> {
     let log_dir = cluster.log_dir(node);
     let dir = format!("{log_dir}/{topic}-{partition}");
@@ -236,7 +230,8 @@ fn open_from_disk<'w>(
     // A broker that was killed early has written no checkpoint yet.
     let starts = LogStartOffsets::load(&disk, &log_dir).unwrap_or_default();
     let start = starts.get(&(topic.to_owned(), partition)).copied();
-    let (mut log, _) = PartitionLog::open(&mut disk, &dir, config.clone(), Shutdown::Unclean, 0).ok()?;
+    let config = LogDefaults::new(cluster.version(), node, &cluster.settings(node)).for_topic(image, topic);
+    let (mut log, _) = PartitionLog::open(&mut disk, &dir, config, Shutdown::Unclean, 0).ok()?;
     if let Some(start) = start.filter(|start| *start > log.log_start_offset()) {
         log.restore_log_start(&mut disk, start).ok()?;
     }

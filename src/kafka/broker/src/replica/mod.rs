@@ -7,28 +7,29 @@ mod checkpoints;
 mod coordinator_log;
 pub(crate) mod fetcher;
 mod follower;
+mod log_defaults;
 mod partition;
 mod scope;
 mod throttle;
 
 pub(crate) use coordinator_log::coordinator_error;
 pub(crate) use follower::{FollowerFetch, FollowerState};
+pub use log_defaults::LogDefaults;
 pub(crate) use partition::{Eligible, Partition, Proposal, Role};
 pub(crate) use scope::Scope;
 
 use crate::{BrokerConfig, BrokerMeters, server_log};
 use checkpoints::Checkpoints;
 use ottla_collections::{OrderedMap, OrderedSet};
-use ottla_controller::{MetadataImage, image::ConfigResource};
+use ottla_controller::MetadataImage;
 use ottla_fact::{Fact, LogFact};
 use ottla_log::{LogConfig, LogError};
 pub(crate) use ottla_wire::TopicIdPartition;
 use ottla_wire::{
     Uuid,
-    config::{ConfigKind, config_keys_in, defaults_in, number_of},
+    config::{ConfigKind, number_of},
 };
 use ottla_world::{Context, Disk, Time};
-use std::collections::BTreeMap;
 use throttle::Throttles;
 
 /// The partitions that have a replica on this broker, with their checkpoints, quotas and meters.
@@ -44,8 +45,7 @@ pub(crate) struct ReplicaManager {
     clean: bool,
     /// Partitions that changed since delayed requests were last checked.
     pub(crate) moved: OrderedSet<TopicIdPartition>,
-    /// Broker-wide log settings by the topic setting's name.
-    broker_defaults: BTreeMap<String, String>,
+    log_defaults: LogDefaults,
     /// The brokers that are eligible for the ISR.
     pub(crate) eligible: Eligible,
     /// The replication quotas.
@@ -66,15 +66,6 @@ pub(crate) struct ReplicaManager {
 impl ReplicaManager {
     pub(crate) fn new(config: &BrokerConfig, disk: &mut Disk, clean: bool, now: Time) -> Self {
         let BrokerConfig { version, node_id: me, log_dir, settings, .. } = config;
-        let mut broker_defaults = BTreeMap::new();
-        broker_defaults
-            .extend(defaults_in(*version, ConfigKind::Topic).map(|(name, value)| (name.into(), value.into())));
-        for key in config_keys_in(*version, ConfigKind::Topic) {
-            let mut set = key.synonyms.iter().filter_map(|s| settings.get(s.name).map(|value| s.convert(value)));
-            if let Some(value) = set.next() {
-                broker_defaults.insert(key.name.to_owned(), value);
-            }
-        }
         let lag_ms = u64::try_from(number_of(ConfigKind::Broker, settings, "replica.lag.time.max.ms")).unwrap_or(0);
         ReplicaManager {
             me: *me,
@@ -84,7 +75,7 @@ impl ReplicaManager {
             files_to_delete: Vec::new(),
             clean,
             moved: OrderedSet::new(),
-            broker_defaults,
+            log_defaults: LogDefaults::new(*version, *me, settings),
             eligible: Eligible { epochs: OrderedMap::new(), lag_ms, version: *version },
             throttles: Throttles::new(settings),
             reconfigured: true,
@@ -126,25 +117,7 @@ impl ReplicaManager {
 
     /// The settings of a topic's logs.
     pub(crate) fn log_config(&self, image: &MetadataImage, topic: &str) -> LogConfig {
-        let mut configs = self.broker_defaults.clone();
-        for key in config_keys_in(self.eligible.version, ConfigKind::Topic) {
-            // Apply dynamic broker settings, converted to the unit of the topic setting.
-            for synonym in key.synonyms.iter().rev() {
-                if let Some((value, _)) = image.broker_config(self.me, synonym.name) {
-                    configs.insert(key.name.to_owned(), synonym.convert(value));
-                }
-            }
-        }
-        if let Some(overrides) = image.configs(&ConfigResource::Topic(topic.to_owned())) {
-            configs.extend(overrides.clone());
-        }
-        // A value that the log cannot use must not cancel the topic's other settings.
-        loop {
-            match LogConfig::from_configs(&configs) {
-                Err(LogError::InvalidConfig { name, .. }) if configs.remove(&name).is_some() => {}
-                config => return config.unwrap_or_default(),
-            }
-        }
+        self.log_defaults.for_topic(image, topic)
     }
 
     /// Records that the partition was idle in a follower's fetch session until `last_fetch`.
