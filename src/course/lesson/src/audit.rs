@@ -109,7 +109,7 @@ impl ExpectedText<'_> {
             };
             if compares_values && !condition.unusual && !condition.values.iter().map(|(usual, _)| usual).eq(values) {
                 return Some(format!(
-                    "its placeholders have the values {values:?}; write each as {{{{VALUE: measure}}}}"
+                    "its placeholders have the values {values:?} in this run; use these as VALUE in {{{{VALUE: measure}}}}"
                 ));
             }
         }

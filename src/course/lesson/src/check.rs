@@ -45,11 +45,7 @@ pub(crate) fn open_lab(lesson: &Lesson) -> Result<Lab, Finding> {
         return Err(Finding("the cluster does not start".into()));
     }
     for script in &lesson.setup {
-        match run_script(&mut lab, script) {
-            Some(0) => {}
-            Some(code) => return Err(Finding(format!("a setup command exits with status {code}: {script}"))),
-            None => return Err(Finding(format!("a setup command does not finish: {script}"))),
-        }
+        run_setup(&mut lab, script)?;
     }
     for (name, text) in lesson.code.version(ottla_prose::STARTER) {
         lab.apply(&upload(&name, &text));
@@ -73,11 +69,22 @@ fn terminal_count(lesson: &Lesson) -> u32 {
     used.max().unwrap_or(0).max(2)
 }
 
-fn run_script(lab: &mut Lab, script: &str) -> Option<u8> {
-    let spawned = lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None })?;
+fn run_setup(lab: &mut Lab, script: &str) -> Result<(), Finding> {
+    let unfinished = || Finding(format!("a setup command does not finish: {script}"));
+    let spawned = lab.apply(&LabInput::Run { script: script.to_owned(), stdin: None }).ok_or_else(unfinished)?;
     let limit = lab.now().plus_millis(60_000);
     while lab.exit_code(&spawned).is_none() && lab.step(limit) {}
-    lab.exit_code(&spawned)
+    let status = lab.exit_code(&spawned).ok_or_else(unfinished)?;
+    if status == 0 {
+        return Ok(());
+    }
+    let (stdout, stderr) = lab.take_output(&spawned);
+    Err(Finding(format!("a setup command exits with status {status}: {script}{}", quote_start(&(stderr + &stdout)))))
+}
+
+/// Formats the first lines of a command's output to follow a finding.
+pub(crate) fn quote_start(output: &str) -> String {
+    output.lines().filter(|line| !line.trim().is_empty()).take(3).flat_map(|line| ["\n       | ", line]).collect()
 }
 
 /// Checks a lesson and returns all problems found.
@@ -377,6 +384,17 @@ S
         }
         let error = Lesson::parse(&LESSON.replace("records t", "recrods t")).unwrap_err().to_string();
         assert!(error.contains(":::when in step \"Create\": unknown measure"), "{error}");
+    }
+
+    #[test]
+    fn findings_quote_the_error_of_a_failed_command() {
+        for text in [
+            LESSON.replace("--partitions 2", "--topc 2"),
+            LESSON.replace("[[goal]]", "setup = [\"kafka-topics.sh --topc 2\"]\n[[goal]]"),
+        ] {
+            let found = LessonDefinition::parse(&text).unwrap().check(&[], CheckOptions::default());
+            assert!(found.iter().any(|Finding(text)| text.contains("| topc is not a recognized option")), "{found:?}");
+        }
     }
 
     #[test]

@@ -4,14 +4,14 @@
 use crate::{
     AutoPause, Block, Finding, PauseReason, Session, Step,
     audit::Audit,
-    check::{READING_MS, STEP_DELAY_MS},
+    check::{READING_MS, STEP_DELAY_MS, quote_start},
     check_code::Tester,
     code::upload,
     progress::STUCK_MS,
     task::{CodeRequirement, Task},
 };
 use ottla_lab::Lab;
-use ottla_view::{LabInput, LessonStatus, Mistake};
+use ottla_view::{LabInput, LessonStatus, Mistake, TerminalStream};
 use std::collections::BTreeSet;
 
 /// The interval at which the lesson's status is polled while waiting.
@@ -229,7 +229,14 @@ impl<'l> ScriptedLearner<'l> {
                 self.run(terminal, &task.text, STEP_DELAY_MS);
             }
         }
-        self.await_acceptance(task, &format!("{:?}", task.text))
+        self.await_acceptance(task, &format!("{:?}", task.text)).map_err(|mut blocked| {
+            if let Some(Mistake::Failed { terminal, .. }) =
+                blocked.status.task.as_ref().and_then(|task| task.mistake.as_ref())
+            {
+                blocked.reason += &quote_start(&self.take_last_output(*terminal));
+            }
+            blocked
+        })
     }
 
     /// Waits until the current task is accepted. Fails if it was accepted only because the step's goals overruled a refusal.
@@ -237,12 +244,12 @@ impl<'l> ScriptedLearner<'l> {
         let waited = self.wait_until(ScriptedLearner::is_done);
         if let Some(mistake) = self.session.overruled.take().and_then(|refused| refused.mistake) {
             let status = Box::new(self.status());
-            return Err(self.blocked(status, &format!("{attempt} meets the goals, but is refused: {mistake:?}")));
+            return Err(self.blocked(status, &format!("{attempt} meets the goals, but is refused: {mistake}")));
         }
         waited.map_err(|status| {
             let state = status.task.clone().unwrap_or_default();
             let reason = match state.mistake {
-                Some(mistake) => format!("{mistake:?}"),
+                Some(mistake) => mistake.to_string(),
                 None if state.is_running => "it does not finish".to_owned(),
                 None if matches!(task.code(), Some(CodeRequirement::Test(_))) => {
                     "the test does not give the expected result".to_owned()
@@ -251,6 +258,14 @@ impl<'l> ScriptedLearner<'l> {
             };
             self.blocked(status, &format!("{attempt} is not accepted: {reason}"))
         })
+    }
+
+    /// What a terminal has printed since its last typed line. Discards all other output.
+    fn take_last_output(&mut self, terminal: u32) -> String {
+        let mut chunks = self.lab.take_chunks();
+        chunks.retain(|chunk| chunk.terminal == terminal);
+        let last = chunks.rsplit(|chunk| chunk.stream == TerminalStream::Typed).next().unwrap_or_default();
+        last.iter().map(|chunk| chunk.text.as_str()).collect()
     }
 
     /// Makes the lesson's own edit, or runs the test.

@@ -10,7 +10,7 @@ use crate::{
     task::{TERMINALS, Task},
 };
 use ottla_prose::{Condition, fill_values};
-use ottla_view::{LabInput, Mistake, messages::Leftovers};
+use ottla_view::{LabInput, messages::Leftovers};
 
 /// The virtual time after each line of an attempt.
 const LINE_MS: u64 = 1_500;
@@ -100,8 +100,7 @@ fn attempt(
     let undo = if learner.session.leftovers() == Leftovers::Undoable { " (undo is offered)" } else { "" };
     report.push(match (problem, status.task.and_then(|task| task.mistake)) {
         (Some(problem), _) => format!("it {problem}"),
-        (None, Some(Mistake::Differs(text))) => format!("it is refused{undo}: {text}"),
-        (None, Some(mistake)) => format!("it is refused{undo}: {mistake:?}"),
+        (None, Some(mistake)) => format!("it is refused{undo}: {mistake}"),
         (None, None) => "the task stays open".to_owned(),
     });
     learner.session.overruled = None;
@@ -218,6 +217,14 @@ mod tests {
             assert!(wrong.contains(part), "{part}: {wrong}");
         }
         assert!(other.contains("it is accepted") && other.contains("  shown: The tip is lost"), "{other}");
+    }
+
+    #[test]
+    fn a_failed_command_gets_the_sentence_that_the_page_shows() {
+        let report = report("@ task 1\nkafka-topics.sh --topc t\n@ task 1\nkafka-topic.sh").unwrap();
+        for sentence in ["The command failed with exit status 1.", "The shell did not find that command."] {
+            assert!(report.contains(&format!("it is refused: {sentence}")), "{report}");
+        }
     }
 
     #[test]

@@ -63,7 +63,11 @@ pub(crate) fn parse(body: &str) -> Result<(Vec<Block>, Staging), String> {
                 None => return Err(format!(":::{name} is not closed")),
             }
         }
-        parser.add(name.trim(), &inner)?;
+        // A block without its closing line takes in the next block, which is then the likely cause of an error.
+        parser.add(name.trim(), &inner).map_err(|error| match inner.lines().find(|line| line.starts_with(":::")) {
+            Some(next) => format!(":::{name} is not closed before {next}"),
+            None => error,
+        })?;
     }
     flush_prose(&mut parser.blocks, &mut prose);
     parser.expect_no_pending_place()?;
@@ -272,7 +276,7 @@ fn parse_simple_block(name: &str, inner: &str) -> Result<Block, String> {
         "predict" => {
             let prediction: Question = toml::from_str(inner).map_err(|e| format!(":::predict: {e}"))?;
             if prediction.correct as usize >= prediction.answers.len() {
-                return Err(":::predict: the right answer is not among the answers".to_owned());
+                return Err(":::predict: `correct` must be the index of an answer, counted from 0".to_owned());
             }
             let Question { question, answers, correct, because, after } = prediction;
             Ok(Block::Predict { question, answers, correct, because, after })
@@ -329,6 +333,14 @@ mod tests {
         assert_eq!(all[3], Block::Summary("<ul>\n<li>One</li>\n</ul>\n".into()));
         assert_eq!(all[4], Block::Reference(Reference { settings: vec!["acks".into()], ..Reference::default() }));
         assert!(blocks(":::reference\ndocs = [{ title = \"a\", url = \"javascript:a()\" }]\n:::").is_err());
+    }
+
+    #[test]
+    fn names_a_block_that_runs_into_the_next() {
+        for name in ["predict", "check", "step Read"] {
+            let error = blocks(&format!(":::{name}\n:::run 1\nls\n:::\n")).unwrap_err();
+            assert_eq!(error, format!(":::{name} is not closed before :::run 1"));
+        }
     }
 
     #[test]

@@ -1,6 +1,8 @@
 //! The engine's report on a learner's progress in a lesson. Terminals, steps and tasks are counted from 0.
 
+use crate::catalog::msg;
 use serde::{Deserialize, Serialize};
+use std::fmt;
 
 /// A learner's progress at the displayed time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -95,4 +97,32 @@ pub enum Mistake {
     InputNotSent,
     /// The effect is not the one that the task asks for. The text says how, and what to do; code is between backticks.
     Differs(String),
+}
+
+/// What the learner reads: what went wrong, and what to do next.
+impl fmt::Display for Mistake {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let text: &str = match self {
+            Mistake::Failed { error: Some(error), .. } => &msg!(mistake_refused, error),
+            Mistake::Failed { status, .. } => &msg!(mistake_failed, status),
+            Mistake::Interrupted => msg!(mistake_interrupted),
+            Mistake::Succeeded => msg!(mistake_succeeded),
+            Mistake::Unreachable(address) => &msg!(mistake_unreachable, address),
+            Mistake::NothingProduced => msg!(mistake_nothing_produced),
+            Mistake::TerminalBusy(_) => msg!(mistake_terminal_busy),
+            Mistake::MissingArgument(argument) => &msg!(mistake_missing_argument, argument),
+            Mistake::Incomplete => msg!(mistake_incomplete),
+            Mistake::WrongArgument(argument) => &msg!(mistake_wrong_argument, argument),
+            Mistake::ExtraArgument(argument) => &msg!(mistake_extra_argument, argument),
+            Mistake::NameInUse(name) => &msg!(mistake_name_in_use, name),
+            Mistake::WrongKey(key) => &msg!(mistake_wrong_key, key),
+            Mistake::WrongRecord => msg!(mistake_wrong_record),
+            Mistake::WrongFault => msg!(mistake_wrong_fault),
+            Mistake::WrongSignal => msg!(mistake_wrong_signal),
+            Mistake::ProcessGone => msg!(mistake_process_gone),
+            Mistake::InputNotSent => msg!(mistake_input_not_sent),
+            Mistake::Differs(text) => text,
+        };
+        out.write_str(text)
+    }
 }

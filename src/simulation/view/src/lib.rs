@@ -34,6 +34,10 @@ mod terminal;
 mod why;
 mod xray;
 
+mod catalog {
+    include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+}
+
 pub use clients::{
     ClientCard, ClientKind, EndedClient, MemberRow, PositionRow, ProducerHistory, ProducerPartitionRow, ProducerRow,
     Series,

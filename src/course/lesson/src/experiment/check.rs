@@ -51,7 +51,7 @@ fn problems(experiment: &Experiment) -> Vec<String> {
     for (index, measure) in experiment.measure.iter().enumerate() {
         if runs.iter().all(|(_, outcome)| outcome.without_subject.contains(&measure.name)) {
             let text = measure.of.as_deref().unwrap_or_default();
-            problems.push(format!("the measure `{text}` names a topic or group that no run has"));
+            problems.push(format!("the measure `{text}` names a topic, group or node that no run has"));
         } else if runs.iter().all(|(_, outcome)| outcome.measures[index] == NONE) {
             problems.push(format!("the measure {} has no value in any run", measure.name));
         }

@@ -29,7 +29,7 @@ pub struct ExperimentOutcome {
     /// The parameters and measures as `name=value` pairs, for messages to lesson authors.
     #[serde(skip)]
     pub(super) values: String,
-    /// The names of the measures whose topic or group does not exist.
+    /// The names of the measures whose topic, group or node does not exist.
     #[serde(skip)]
     pub(super) without_subject: Vec<String>,
     /// The script's errors, which can be intended.

@@ -190,9 +190,10 @@ fn findings_name_the_mistake_in_a_script_or_a_measure() {
         (
             "measure = [",
             &measure("acknowledged parcel"),
-            "`acknowledged parcel` names a topic or group that no run has",
+            "`acknowledged parcel` names a topic, group or node that no run has",
         ),
-        ("measure = [", &measure("members nobody"), "`members nobody` names a topic or group that no run has"),
+        ("measure = [", &measure("members nobody"), "`members nobody` names a topic, group or node that no run has"),
+        ("measure = [", &measure("led_by parcels 7"), "`led_by parcels 7` names a topic, group or node"),
         ("measure = [", &label("%{exta|a|b}"), "can only have the placeholder %{extra|ONE|SEVERAL}"),
         ("measure = [", &label("%{extra}"), "can only have the placeholder"),
         ("[experiment]\nquestion = \"", "[experiment]\nquestion = \"%{moved} ", "cannot have placeholders"),

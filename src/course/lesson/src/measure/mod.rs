@@ -54,13 +54,14 @@ impl Measure {
         MEASURES[self.index].1(Reading { facts, args: &self.arguments() })
     }
 
-    /// Whether its topic or group is unknown to the cluster. Some measures are 0 then.
+    /// Whether its topic, group or node is unknown to the cluster. Some measures are 0 then.
     pub(crate) fn lacks_subject(&self, facts: &Facts<'_>) -> bool {
-        let Arguments { topic, group, .. } = self.arguments();
+        let Arguments { topic, group, node, .. } = self.arguments();
         let had_records = facts.activity.acknowledged().keys().any(|(name, _)| name == topic);
         let has_topic = topic.is_empty() || had_records || facts.topic(topic).is_some();
         let has_group = group.is_empty() || facts.view.groups.iter().any(|row| row.id == group);
-        !(has_topic && has_group)
+        let has_node = node.is_empty() || node.parse().is_ok_and(|id| facts.lab.cluster().host(id).is_some());
+        !(has_topic && has_group && has_node)
     }
 
     /// The current value as a clause, such as "orders has 3 partitions".

@@ -59,7 +59,7 @@ pub fn advice(state: &State) -> Html {
 /// The sentence about a mistake, with the argument that it quotes set as code.
 fn sentence(state: &State, mistake: &Mistake) -> Html {
     use Mistake::{ExtraArgument, MissingArgument, NameInUse, Unreachable, WrongArgument, WrongKey};
-    let text = strings::mistake(mistake);
+    let text = mistake.to_string();
     let (ExtraArgument(code)
     | MissingArgument(code)
     | NameInUse(code)

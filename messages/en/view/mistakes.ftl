@@ -1,0 +1,23 @@
+# Why an attempt does not complete its task.
+
+mistake-failed = { $status ->
+    [127] The shell did not find that command. Check its spelling and try again.
+   *[other] The command failed with exit status { $status }. Read the error and try again.
+}
+mistake-refused = The broker rejected the request with { $error }. Read the error and try again.
+mistake-input-not-sent = kcat has not sent that line yet, because it buffers its input. Press Ctrl-D once in its terminal.
+mistake-interrupted = The command was stopped before it finished. Run it again, or restart the step to undo what it did.
+mistake-succeeded = The command succeeded, but this step expects it to fail. Restart the step and follow it as written.
+mistake-unreachable = No broker responds at { $address }. Press Ctrl-C. Check the address, and that this broker is running.
+mistake-nothing-produced = The producer exited, but no record was acknowledged. Read its output and try again.
+mistake-terminal-busy = A program is running in that terminal, so it got your line as input. Run the command in a free terminal.
+mistake-missing-argument = This task needs { $argument }. Add it and run the command again.
+mistake-incomplete = The command is missing an option or a value that this task needs. Read the task and try again.
+mistake-wrong-argument = The value in { $argument } is not the one that this task needs. Correct it and run the command again.
+mistake-extra-argument = { $argument } changes what the command does. Run the command again without it.
+mistake-name-in-use = This lesson already uses the name { $name }. Choose a new one.
+mistake-wrong-key = This record needs the key of the task. Start the line with { $key }
+mistake-wrong-record = This lesson depends on the exact record. Type the line as shown.
+mistake-wrong-fault = That is not the fault that this task asks for. Restart the step to undo it.
+mistake-wrong-signal = The process did not receive the signal that this task asks for. Check the signal, and the process ID or the pattern.
+mistake-process-gone = The process has exited, and not in the way that this task asks for. Restart the step.
