@@ -433,7 +433,7 @@ impl State {
     pub(super) fn leave_lab(&mut self) {
         self.terminals.close();
         self.clear_lab_state();
-        self.new_cluster = Default::default();
+        self.close_cluster_form();
         self.is_leaving = true;
     }
 

@@ -1,6 +1,6 @@
 //! Submits the New cluster form. The engine checks settings and racks before the current lab is replaced.
 
-use super::{Effect, State, apply::engine};
+use super::{Dialog, Effect, State, apply::engine};
 use crate::protocol::{ClusterSpec, SessionRequest};
 
 /// The id of the list of problems.
@@ -40,11 +40,16 @@ impl State {
     }
 
     pub(super) fn create_cluster(&mut self, spec: ClusterSpec) -> Vec<Effect> {
-        self.new_cluster = NewCluster::default();
+        self.close_cluster_form();
         self.starts.is_custom = true;
         self.leave_stopped_state();
         self.terminals.close();
         vec![engine(SessionRequest::Make(spec))]
+    }
+
+    pub(super) fn close_cluster_form(&mut self) {
+        self.new_cluster = NewCluster::default();
+        self.dialog.take_if(|dialog| *dialog == Dialog::NewCluster);
     }
 }
 
@@ -52,6 +57,19 @@ impl State {
 mod tests {
     use super::*;
     use crate::state::SavedState;
+
+    #[test]
+    fn the_form_stays_open_until_it_is_submitted_or_the_sandbox_is_left() {
+        let mut state = State::new(None, SavedState::default());
+        state.dialog = Some(Dialog::NewCluster);
+        state.enter_lab(false, 2);
+        assert_eq!(state.dialog, Some(Dialog::NewCluster));
+        state.submit_cluster(ClusterSpec::default());
+        assert_eq!(state.dialog, None);
+        state.dialog = Some(Dialog::NewCluster);
+        state.leave_lab();
+        assert_eq!(state.dialog, None);
+    }
 
     #[test]
     fn the_lab_is_replaced_only_after_the_check() {

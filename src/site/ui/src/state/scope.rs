@@ -27,7 +27,7 @@ impl State {
         self.leave_outdated_lab();
         self.notices.end_scope(Scope::Lab);
         (self.events, self.goals, self.challenge) = Default::default();
-        self.dialog.take_if(|dialog| matches!(dialog, Dialog::Solution | Dialog::NewCluster));
+        self.dialog.take_if(|dialog| *dialog == Dialog::Solution);
         (self.open_lane, self.test_run) = (None, None);
         self.close_files();
         (self.timeline, self.what_if) = Default::default();
