@@ -4,7 +4,10 @@ use super::{
     Glyph,
     menu::{focus, key_handler, use_dismissal},
 };
-use crate::{dom, model::decimal::round};
+use crate::{
+    dom::{self, resize::SizeObserver},
+    model::decimal::round,
+};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -31,7 +34,12 @@ pub fn Dropdown(props: &DropdownProps) -> Html {
     let (open, button, container, list) = (use_state_eq(|| false), use_node_ref(), use_node_ref(), use_node_ref());
     let onfocusout = use_dismissal(&open, &container);
     use_effect_with((*open, button.clone(), list.clone()), |(_, button, list)| {
-        position_list(button, list);
+        let (element, button, list) = (list.cast::<Element>(), button.clone(), list.clone());
+        let position = move || _ = position_list(&button, &list);
+        position();
+        // The list can grow while it is open, such as when the cluster starts.
+        let observer = element.and_then(|element| SizeObserver::new(&element, position));
+        move || drop(observer)
     });
     let toggle = {
         let open = open.clone();
