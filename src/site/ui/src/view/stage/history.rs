@@ -92,7 +92,7 @@ fn chart(cx: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
     };
     html! {
         <section key={group.id.clone()} class="squad history" data-place={format!("group:{}", group.id)} aria-label={msg!(diagram_group, group = group.id)}>
-            <header><h4>{ msg!(diagram_group, group = group.id) }</h4>
+            <header><h3>{ msg!(diagram_group, group = group.id) }</h3>
                 if cx.is_staged() && cx.topics().len() > 1 { <span>{ msg!(diagram_topic, topic = topic.name) }</span> }
                 { for members.iter().map(member) }
                 { for former_members.filter(is_recent).filter(is_newest).map(ended) }

@@ -187,7 +187,7 @@ pub fn consumers(cx: &SceneContext<'_>, topic: &str) -> Html {
             None => html! { <div class="loose">{ cards }</div> },
             Some(group) => html! {
                 <section class="squad" data-place={format!("group:{group}")} aria-label={msg!(diagram_group, group)}>
-                    <h4>{ msg!(diagram_group, group) }{ group_warning(cx, group) }</h4><div class="side">{ cards }</div>
+                    <h3>{ msg!(diagram_group, group) }{ group_warning(cx, group) }</h3><div class="side">{ cards }</div>
                 </section>
             },
         }
