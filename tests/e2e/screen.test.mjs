@@ -152,7 +152,7 @@ for (const [, viewport] of looks({ laptop: LAPTOP, phone: PHONE }, 'phone')) {
   });
 }
 
-test('a group table has one line per row, and its header stays visible', ONLY_WHOLE, async (t) => {
+test('a group table has one line per row, and its header stays visible', async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox', viewport: LAPTOP });
   await hasBrokers(page);
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic orders --partitions 12; seq 5 | kafka-console-producer.sh ${SERVER} --topic orders; echo ready`);
