@@ -135,6 +135,8 @@ export async function learn(page, options = {}) {
   const press = async ({ offer, purpose }) => {
     const button = page.locator(BUTTONS[offer] ?? DOCK).filter({ visible: true }).first();
     await page.evaluate(expect, purpose);
+    // The answers precede the dock, whose button moves the focus to them.
+    if (by === 'keyboard' && offer === 'answer') await PRESS.keyboard(page, page.locator(DOCK));
     const isPressed = await PRESS[by](page, button).then(() => true, (error) => { if (/Timeout/.test(error)) return false; throw error; });
     // In a project, showing the solution takes a second press.
     if (offer === 'show' && await page.locator(CONFIRM).count() > 0) await PRESS[by](page, page.locator(CONFIRM));

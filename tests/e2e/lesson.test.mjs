@@ -14,7 +14,7 @@ const PHONE = { width: 390, height: 844 };
 test('the first lesson is reached by clicks alone', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t);
   const lesson = await firstLesson(page, (name) => shot(page, `lesson-${name}`));
-  await lesson.getByText('A topic is a named, append-only log').waitFor();
+  await lesson.getByText('Consuming does not remove records, so many consumers').waitFor();
   await shot(page, 'lesson-reached');
   assert.deepEqual(await violations(page), []);
   await page.getByRole('button', { name: /lessons completed/ }).click();

@@ -113,7 +113,7 @@ test('a low page scrolls as a whole, and paper gets the whole lesson', ONLY_WHOL
   assert.ok(bottom <= 401, `the timeline can be reached: ${bottom}`);
   await page.emulateMedia({ media: 'print' });
   // All steps are printed, with what is to be remembered.
-  for (const words of ['Step 5: Produce one more record', 'A topic is a named, append-only log']) await page.getByText(words).waitFor();
+  for (const words of ['Step 5: Produce one more record', 'Consuming does not remove records, so many consumers']) await page.getByText(words).waitFor();
   const cut = await page.locator('.lesson-scroll').evaluate((element) => element.scrollHeight - element.clientHeight);
   assert.equal(cut, 0);
 });
