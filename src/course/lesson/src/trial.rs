@@ -221,7 +221,8 @@ mod tests {
 
     #[test]
     fn a_failed_command_gets_the_sentence_that_the_page_shows() {
-        let report = report("@ task 1\nkafka-topics.sh --topc t\n@ task 1\nkafka-topic.sh").unwrap();
+        let script = "@ task 1\nkafka-topics.sh --topc t\n@ task 1\nkafka-topic.sh";
+        let report = LessonDefinition::by_id("first-records").unwrap().try_tasks(script, false).unwrap();
         for sentence in ["The command failed with exit status 1.", "The shell did not find that command."] {
             assert!(report.contains(&format!("it is refused: {sentence}")), "{report}");
         }
