@@ -117,7 +117,9 @@ const PRESS = {
       if (type) return page.keyboard.press(type === 'radio' ? 'Space' : 'Enter');
       // In a terminal Escape twice leads back to the lesson; what types itself there takes the focus once more.
       const inTerminal = await page.evaluate(() => document.activeElement.matches('.terminal-input'));
-      for (const key of inTerminal ? ['Escape', 'Escape'] : ['Tab']) await page.keyboard.press(key);
+      const isPast = (element) => element.compareDocumentPosition(document.activeElement) & Node.DOCUMENT_POSITION_FOLLOWING;
+      const tab = await button.evaluate(isPast, undefined, { timeout: GLANCE }) ? 'Shift+Tab' : 'Tab';
+      for (const key of inTerminal ? ['Escape', 'Escape'] : [tab]) await page.keyboard.press(key);
     }
     return assert.fail('Tab never comes to the button');
   },
