@@ -85,6 +85,26 @@ test('a warning in a terminal has its cause, by keyboard too', ONLY_WHOLE, async
   assert.deepEqual(errors, []);
 });
 
+for (const [output, command, line] of [
+  ['more warnings', 'kafka-topics.sh --bootstrap-server localhost:9092 --list', /could not be established/],
+  ['other lines', 'timeout 2 kafka-topics.sh --bootstrap-server localhost:9092 --list; for n in $(seq 30); do echo tick; sleep 1; done', /^tick$/],
+]) {
+  test(`the Why button of a warning keeps the focus while ${output} arrive`, async (t) => {
+    const { page, errors } = await open(t, { path: '#/sandbox' });
+    await hasBrokers(page);
+    await type(page, 1, `fault kill 1; ${command}`);
+    const log = page.getByRole('log', { name: 'Terminal 1 output' });
+    const lines = log.locator('.terminal-row').filter({ hasText: line });
+    await lines.first().waitFor();
+    await log.getByRole('button', { name: 'Why?' }).first().focus();
+    await lines.nth(await lines.count() + 2).waitFor();
+    assert.equal(await log.locator('.ask-why:focus').count(), 1);
+    await page.keyboard.press('Enter');
+    await page.getByRole('complementary', { name: 'Why did this happen?' }).getByText('Broker 1 was killed').waitFor();
+    assert.deepEqual(errors, []);
+  });
+}
+
 test('a warning without a known cause does not offer Why', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox' });
   await hasBrokers(page);

@@ -103,6 +103,10 @@ impl LiveModel {
             Action::Inspect(subject) => self.inspected = subject,
             Action::OpenLane(lane) => self.open_lane = lane,
             Action::WhyOffer(OfferAction::Add(symptom)) => self.symptoms.push(symptom),
+            Action::WhyOffer(OfferAction::Replace { old, new }) => {
+                self.apply(Action::WhyOffer(OfferAction::Remove(old)));
+                self.symptoms.push(new);
+            }
             Action::WhyOffer(OfferAction::Remove(symptom)) => {
                 self.symptoms.remove(self.symptoms.iter().position(|shown| *shown == symptom)?);
             }
@@ -167,6 +171,14 @@ mod tests {
         (state.server, state.events) =
             (server.into(), ids.iter().map(|id| LiveEvent::new(line(*id), Tone::Plain)).collect());
         state
+    }
+
+    #[test]
+    fn a_replaced_problem_is_no_longer_polled() {
+        let mut model = LiveModel::default();
+        model.apply(Action::WhyOffer(OfferAction::Add(Symptom::Down(1))));
+        model.apply(Action::WhyOffer(OfferAction::Replace { old: Symptom::Down(1), new: Symptom::Down(2) }));
+        assert_eq!(model.poll().symptoms, [Symptom::Down(2)]);
     }
 
     #[test]

@@ -23,6 +23,8 @@ pub type Explained = Shared<Vec<Symptom>>;
 pub enum OfferAction {
     /// A problem has appeared.
     Add(Symptom),
+    /// A problem has taken the place of another.
+    Replace { old: Symptom, new: Symptom },
     /// A problem is no longer shown.
     Remove(Symptom),
 }
@@ -48,6 +50,16 @@ impl State {
                 }
                 offers.shown.push(symptom.clone());
                 vec![engine(WhyRequest::CheckCauses(vec![symptom]))]
+            }
+            OfferAction::Replace { old, new } => {
+                // The button stays until the engine answers, so that it keeps the focus.
+                let has_button = offers.explained.contains(&old);
+                let effects = self.offer_action(OfferAction::Add(new.clone()));
+                self.offer_action(OfferAction::Remove(old));
+                if has_button {
+                    self.why_offers.update(&[(new, true)]);
+                }
+                effects
             }
             OfferAction::Remove(symptom) => {
                 if let Some(index) = offers.shown.iter().position(|shown| *shown == symptom) {
@@ -95,6 +107,22 @@ impl WhyOffers {
 mod tests {
     use super::*;
     use crate::state::{SavedState, action::Action};
+
+    #[test]
+    fn a_replacement_keeps_the_offer_until_the_engine_answers() {
+        for was_known in [true, false] {
+            let mut state = State::new(None, SavedState::default());
+            let (old, new) = (Symptom::Down(1), Symptom::Down(2));
+            state.offer_action(OfferAction::Add(old.clone()));
+            state.offer_update(&WhyUpdate::CausesKnown(vec![(old.clone(), was_known)]));
+            let effects = state.offer_action(OfferAction::Replace { old, new: new.clone() });
+            assert_eq!(effects, [engine(WhyRequest::CheckCauses(vec![new.clone()]))]);
+            assert_eq!(state.why_offers.shown, std::slice::from_ref(&new));
+            assert_eq!(state.why_offers.explained.contains(&new), was_known);
+            state.offer_update(&WhyUpdate::CausesKnown(vec![(new.clone(), !was_known)]));
+            assert_eq!(state.why_offers.explained.contains(&new), !was_known);
+        }
+    }
 
     #[test]
     fn why_is_offered_only_while_the_engine_can_explain_the_problem() {

@@ -21,7 +21,6 @@ use ottla_view::{
     Cause, EventKind, EventLine, LedgerEntryKind, LedgerEntryRow, LedgerRow, NodeState, PositionRow, ServiceEvent,
     Symptom,
 };
-use std::{cell::Cell, rc::Rc};
 use yew::prelude::*;
 
 /// A group counts as lagging if a member's lag in a partition exceeds this.
@@ -50,23 +49,27 @@ struct WhyButtonProps {
 fn WhyButton(WhyButtonProps { dispatch, symptom, label }: &WhyButtonProps) -> Html {
     let explained = use_context::<Explained>().unwrap_or_default();
     let report = dispatch.reform(Action::WhyOffer);
-    use_effect_with(symptom.clone(), move |symptom| {
-        let (symptom, is_added) = (symptom.clone(), Rc::new(Cell::new(false)));
-        let timeout = Timeout::new(SETTLE_MS, {
-            let (report, symptom, is_added) = (report.clone(), symptom.clone(), is_added.clone());
-            move || {
-                is_added.set(true);
-                report.emit(OfferAction::Add(symptom));
-            }
-        });
+    let reported = use_mut_ref(|| None::<Symptom>);
+    use_effect_with(symptom.clone(), {
+        let (report, reported) = (report.clone(), reported.clone());
+        move |symptom| {
+            let new = symptom.clone();
+            let timeout = Timeout::new(SETTLE_MS, move || match reported.replace(Some(new.clone())) {
+                Some(old) => report.emit(OfferAction::Replace { old, new }),
+                None => report.emit(OfferAction::Add(new)),
+            });
+            move || drop(timeout)
+        }
+    });
+    let is_explained = explained.contains(reported.borrow().as_ref().unwrap_or(symptom));
+    use_effect_with((), move |()| {
         move || {
-            drop(timeout);
-            if is_added.get() {
+            if let Some(symptom) = reported.take() {
                 report.emit(OfferAction::Remove(symptom));
             }
         }
     });
-    if !explained.contains(symptom) {
+    if !is_explained {
         return Html::default();
     }
     let symptom = symptom.clone();

@@ -65,10 +65,20 @@ fn BlockView(props: &BlockViewProps) -> Html {
     let dispatch = use_dispatch();
     let past = props.block.predates_restart.then_some("is-past");
     let quote = props.quote.as_ref().and_then(|(index, text)| Quoted::new(&props.block.lines, *index, text));
-    let runs = props.block.lines.chunk_by(|line, next| line.table_row().is_some() && next.table_row().is_some());
+    let lines = &props.block.lines;
+    let runs: Vec<_> = lines.chunk_by(|line, next| line.table_row().is_some() && next.table_row().is_some()).collect();
     // Only a block's last warning can get a "Why?" button, so that a flood does not cost a query for each line.
-    let last_warning = props.block.lines.iter().rfind(|line| line.warning().is_some());
-    html! { <div class={classes!("terminal-block", past)}>{ for runs.map(|lines| run_html(lines, quote, last_warning, &dispatch)) }</div> }
+    let last_warning = runs.iter().rposition(|run| matches!(run, [line] if line.warning().is_some()));
+    let (start, end) = last_warning.map_or((runs.len(), runs.len()), |index| (index, index + 1));
+    let part = |runs: &[&[Line]], offers_why| -> Html {
+        runs.iter().map(|lines| run_html(lines, quote, offers_why, &dispatch)).collect()
+    };
+    // That warning has a fixed place in the tree, so its button keeps the focus while output arrives.
+    html! {
+        <div class={classes!("terminal-block", past)}>
+            { part(&runs[..start], false) }{ part(&runs[start..end], true) }{ part(&runs[end..], false) }
+        </div>
+    }
 }
 
 /// The line that the open step quotes.
@@ -119,15 +129,10 @@ fn is_header(row: &str) -> bool {
 }
 
 /// The rows of a table, which do not wrap, or one other line.
-fn run_html(
-    lines: &[Line],
-    quote: Option<Quoted<'_>>,
-    last_warning: Option<&Line>,
-    dispatch: &Callback<Action>,
-) -> Html {
+fn run_html(lines: &[Line], quote: Option<Quoted<'_>>, offers_why: bool, dispatch: &Callback<Action>) -> Html {
     let rows = lines.iter().map(|line| match quote.and_then(|quote| quote.row(line, &[])) {
         Some(row) => row,
-        None => line_html(line, last_warning.is_some_and(|last_warning| std::ptr::eq(last_warning, line)), dispatch),
+        None => line_html(line, offers_why, dispatch),
     });
     let Some(first) = lines.first().and_then(Line::table_row) else { return rows.collect() };
     let has_header = is_header(first);
