@@ -333,6 +333,9 @@ test('a prediction is committed to before the answer is seen', async (t) => {
   assert.equal(await outcome.or(lesson.locator('.because')).count(), 0, 'the result comes first');
   await page.reload();
   await guess.waitFor();
+  // The stored guess can appear before the engine has reopened the lesson, which would discard the verdict.
+  await hasBrokers(page);
+  await applied(page);
   await verdict(page, [0, 1, 2, 3, 4, 5], { step: 2, results: [[2, []]] });
   await outcome.waitFor();
   await lesson.getByText('By default, a new consumer starts at the end').waitFor();
