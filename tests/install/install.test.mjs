@@ -84,9 +84,10 @@ async function servesKcat(t, ottla, cwd) {
 
 test('cargo: the program runs anywhere', async (t) => {
   const folder = await emptyFolder(t);
+  // In a shared target folder, cargo would reuse the crates of an earlier commit.
   await run('cargo', [
     'install', '--quiet', '--locked', '--git', source, '--rev', commit, '--root', folder,
-    '--target-dir', join(ROOT, 'target/install'), 'ottla-native',
+    '--target-dir', join(folder, 'target'), 'ottla-native',
   ], folder);
   const ottla = join(folder, 'bin/ottla');
   assert.match(await run(ottla, ['--version'], folder), /^ottla \d/);
