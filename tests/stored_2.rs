@@ -3,6 +3,8 @@
 
 #[path = "stored_2/b91c27ce.rs"]
 mod b91c27ce;
+#[path = "stored_2/release_1066d22f.rs"]
+mod release_1066d22f;
 #[path = "stored_2/revisions.rs"]
 mod revisions;
 

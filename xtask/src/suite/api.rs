@@ -14,7 +14,7 @@ use crate::{
 };
 
 /// The commit whose public items must keep working.
-const BASELINE: &str = "b91c27ce";
+const BASELINE: &str = "1066d22f";
 /// It must be able to read the rustdoc output of the pinned toolchain.
 const CHECKER_VERSION: &str = "0.51.0";
 /// The checker follows re-exports of private and hidden items, so it needs those too.

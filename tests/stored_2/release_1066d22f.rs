@@ -1,0 +1,77 @@
+//! The samples in `tests/stored/1066d22f`: a lesson with an undone attempt, an incident, a Compose lab and three lesson files.
+
+use super::{b91c27ce::status, database, has_notice, output, records, reopen_from, sample};
+use ottla::engine::Engine;
+use ottla_lab::Lab;
+use ottla_lesson::{CheckOptions, LessonDefinition, glossary};
+use ottla_view::messages::{HistoryRequest, HistoryUpdate, Update};
+
+const SERVER: &str = "--bootstrap-server localhost:9092";
+
+fn lesson_file(id: &str) -> LessonDefinition {
+    LessonDefinition::parse(&sample(&format!("1066d22f/lessons/{id}.md"))).unwrap()
+}
+
+/// Reopens a lab. If it may replay, it must do so without a recovery.
+fn reopen(lesson: Option<LessonDefinition>, replays: bool) -> (Engine, Vec<Update>) {
+    let (engine, updates) = reopen_from(&database("1066d22f/page.json"), lesson, replays);
+    assert_eq!(has_notice(&updates), !replays);
+    assert!(!engine.is_outdated());
+    (engine, updates)
+}
+
+#[test]
+fn the_lesson_has_its_step_and_keeps_the_undone_attempt_as_another_run() {
+    let present = LessonDefinition::without_prose("acks").unwrap();
+    for (lesson, replays) in [(lesson_file("acks"), true), (present.clone(), true), (present, false)] {
+        let (mut engine, updates) = reopen(Some(lesson), replays);
+        assert_eq!(status(&updates).step, 2);
+        assert_eq!(status(&updates).done, [0, 1, 2, 3]);
+        assert_eq!(records(engine.lab(), "tips"), "one euro\n");
+        assert_eq!(records(engine.lab(), "payments"), "table four\n");
+
+        let undone = updates.iter().find_map(|update| match update {
+            Update::History(HistoryUpdate::OtherRuns(runs)) => runs.first(),
+            _ => None,
+        });
+        engine.handle_request(&HistoryRequest::GoOnWith { run: undone.unwrap().id }.into());
+        assert_eq!(records(engine.lab(), "payments"), "mistake\n");
+    }
+}
+
+#[test]
+fn the_incident_has_its_variant_and_its_repair() {
+    let (engine, _) = reopen(Some(LessonDefinition::without_prose("challenge-operations").unwrap()), true);
+    assert_eq!(engine.lab().config().seed, 1);
+    let rules = output(engine.lab(), "ssh broker-2 iptables -L");
+    assert!(rules.contains("Chain INPUT") && !rules.contains("CHG-2041"), "{rules}");
+}
+
+fn assert_compose_lab(lab: &Lab) {
+    assert_eq!(output(lab, "cat compose.yaml"), sample("1066d22f/compose.yaml"));
+    let consume = format!("kafka-console-consumer.sh {SERVER} --topic orders --partition 0 --offset earliest");
+    assert_eq!(output(lab, &consume), "lamp\ncafé table\nchair\n");
+    let describe = format!("kafka-consumer-groups.sh {SERVER} --describe --group billing");
+    assert_eq!(output(lab, &format!("{describe} | awk '/orders/ {{ print $4 }}'")), "2\n");
+}
+
+/// Docker Compose rejects the file's unquoted `version: 3.8`, but the release started it.
+#[test]
+fn the_compose_lab_and_its_link_start_with_their_records_and_offset() {
+    for replays in [true, false] {
+        assert_compose_lab(reopen(None, replays).0.lab());
+    }
+    let link = sample("1066d22f/compose-link.txt");
+    let (mut engine, target) = Engine::open_link(link.split_once("#/run/").unwrap().1).unwrap();
+    assert!(!has_notice(&[engine.initial_updates(), engine.link_updates(target)].concat()));
+    assert_compose_lab(engine.lab());
+}
+
+#[test]
+fn the_lesson_files_keep_their_verdicts() {
+    for id in ["acks", "static-members", "reassign"] {
+        let options = CheckOptions { is_quick: true, ..CheckOptions::default() };
+        let findings = lesson_file(id).check(&glossary().unwrap(), options);
+        assert!(findings.is_empty(), "{id}: {findings:?}");
+    }
+}
