@@ -5,6 +5,7 @@ import { reloadWithUpdate, showFailure } from './failure.js';
 import { showHome } from './home/main.js';
 import { showPythonStatus } from './interpreter/indicator.js';
 import { fetchHalf, rest, start } from './program.js';
+import { allowTranslation } from './shared/translation.js';
 import { storageSuffix } from './storage.js';
 import { textOf } from './texts.js';
 
@@ -48,6 +49,7 @@ async function boot() {
   });
   await showHome(async () => [{ chunk: await chunk }, { engine: await engine, suffix }]);
   Object.assign(globalThis, { ottlaProgress: (await progress).labProgress });
+  allowTranslation(document);
   await start(await page);
   dispatchEvent(new Event('ottla-started'));
 }

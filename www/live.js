@@ -1,5 +1,6 @@
 // Starts the live page of `ottla serve`: the window's program without an engine. See `src/site/ui/src/view/live`.
 import { fetchHalf, start } from './program.js';
+import { allowTranslation } from './shared/translation.js';
 
 /** A server that is suspended accepts a connection and never responds. */
 const TIMEOUT_MS = 15_000;
@@ -18,6 +19,7 @@ async function post(path, body) {
   return response.text();
 }
 
+allowTranslation(document);
 Object.assign(globalThis, { ottlaPost: post });
 fetchHalf('window').then(start).catch((error) => {
   console.error(error);

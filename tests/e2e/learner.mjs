@@ -20,7 +20,7 @@ const GLANCE = 5_000;
 const READING = 5_000;
 
 const DOCK = '#dock-button';
-const SOLUTION = '.dock-assists button:text-matches("solution", "i")';
+const SOLUTION = '.dock-assists button:has-text("solution")';
 const CONFIRM = '.dock-assists .is-danger';
 /// What is pressed for each offer, if not the dock's button.
 const BUTTONS = { answer: '#answers input', show: SOLUTION };

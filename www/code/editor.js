@@ -36,7 +36,7 @@ class Annotation extends WidgetType {
   }
 
   toDOM() {
-    return h('div', { class: `annotation is-${this.mark.kind}`, style: `--indent: ${this.indent}` }, h('span', {}, withManualLinks(this.mark.text)));
+    return h('div', { translate: 'yes', class: `annotation is-${this.mark.kind}`, style: `--indent: ${this.indent}` }, h('span', {}, withManualLinks(this.mark.text)));
   }
 }
 
@@ -81,7 +81,7 @@ const replaceSelection = EditorView.domEventHandlers({
 
 /** An editor that shows one of several files. */
 export class Editor {
-  node = h('div', { class: 'source' });
+  node = h('div', { translate: 'no', class: 'source' });
   #view;
   #handlers;
   #name = '';

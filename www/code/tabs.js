@@ -25,7 +25,7 @@ export class TabRow {
   /** @param {Tab[]} tabs */
   render(tabs) {
     const { select, close } = this.#handlers;
-    patch(this.node, tabs.map(({ path, name, isSelected, canClose }) => h('div', { class: isSelected ? 'tab is-selected' : 'tab' },
+    patch(this.node, tabs.map(({ path, name, isSelected, canClose }) => h('div', { translate: 'no', class: isSelected ? 'tab is-selected' : 'tab' },
       button(name, () => select(path), { icon: 'file', isPressed: isSelected }),
       canClose && button('', () => close(path), { class: 'is-quiet', icon: 'close', label: t('code-close-tab', { name }) }))));
     const revealed = `${tabs.find(({ isSelected }) => isSelected)?.path} ${this.node.clientWidth}`;

@@ -1,5 +1,6 @@
 // The Code view: the editor with its file tabs and buttons, and the results of Test under faults. It polls the worker while it is open.
 import { h, patch } from '../shared/dom.js';
+import { allowTranslation, ownTextOf } from '../shared/translation.js';
 import { textOf } from '../texts.js';
 import { button } from './controls.js';
 import { download } from './download.js';
@@ -72,6 +73,7 @@ export class CodeView {
     this.#section.addEventListener('keydown', (event) => this.#saveOnShortcut(event), { capture: true });
     this.#editor.node.addEventListener('focusout', () => this.#files.flush());
     this.#section.append(h('div', { class: 'header' }, this.#tabs.node, add, this.#tools), this.#form.node, this.#editor.node, this.#empty, h('p', { id: 'keys' }, t('code-keys')), this.#notice, this.#footer);
+    allowTranslation(this.#root);
     this.#root.append(styles, this.#section, this.#report.node, this.#announcer);
     this.node.style.visibility = 'hidden';
     styles.onload = styles.onerror = () => { this.node.style.visibility = ''; };
@@ -173,7 +175,8 @@ export class CodeView {
   #followStep() {
     const step = this.node.closest('[data-step]')?.querySelector('.step');
     // The page can render `data-step` before the step's text, so the heading identifies the step.
-    const name = step?.querySelector('h2')?.textContent;
+    const heading = step?.querySelector('h2');
+    const name = heading && ownTextOf(heading);
     const text = this.#lessonFile && !this.#java && this.#files.text(this.#path);
     if (!step || !name || !text || name === this.#step || this.node.style.visibility) return;
     this.#step = name;

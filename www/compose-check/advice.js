@@ -80,7 +80,7 @@ function changes({ changes: lines }, actions) {
     const content = after === null ? [h('span', { class: 'sr' }, t('removed')), h('del', {}, old)] : difference(old, text);
     return h('li', {}, h('span', {}, String(line)), h('code', {}, content));
   };
-  return [h('p', {}, t('change-lines', { count: lines.length })), h('ul', { class: 'compose-snippet is-lines' }, lines.map(row))];
+  return [h('p', {}, t('change-lines', { count: lines.length })), h('ul', { translate: 'no', class: 'compose-snippet is-lines' }, lines.map(row))];
 }
 
 /**

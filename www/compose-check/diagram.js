@@ -1,6 +1,6 @@
 // The diagram of a report: one test client's two connections, the containers that they concern with their listeners, and the other
 // services by name. CSS places the boxes, and `wires.js` joins them.
-import { h } from '../shared/dom.js';
+import { h, verbatim } from '../shared/dom.js';
 import { t } from './messages.js';
 import { STEP_NAMES, breakable, sentence, stepSign } from './parts.js';
 import { withWires } from './wires.js';
@@ -58,7 +58,7 @@ class Diagram {
     const gate = ports.length === 0 ? undefined
       : h('span', { class: 'compose-gate' }, t('published'), ports.map((pair) => h('code', {}, pair.join(':'))));
     const row = h('li', { class: `compose-listener${isWrong ? ' is-wrong' : ''}${name ? '' : ' is-missing'}` },
-      h('b', {}, name ?? t('no-listener')), h('code', {}, `:${port}`),
+      h('b', {}, name ? verbatim(name) : t('no-listener')), h('code', {}, `:${port}`),
       advertised !== null && h('span', { class: 'compose-advertised' }, sentence(t('advertises', { address: advertised }))), gate);
     this.#places.set(keyOf({ service, port }), { row, gate });
     return row;
@@ -95,7 +95,7 @@ class Diagram {
   #services() {
     const { containers, skipped, problem } = this.report;
     /** @type {(name: string, about: string, style?: string) => HTMLElement} */
-    const chip = (name, about, style) => h('li', { class: style }, h('b', {}, name), h('span', {}, about));
+    const chip = (name, about, style) => h('li', { class: style }, h('b', { translate: 'no' }, name), h('span', {}, about));
     const others = containers.filter((each) => !this.opened.includes(each));
     const troubled = others.filter((each) => isDown(each) || problem?.service === each.service);
     const healthy = others.filter((each) => !troubled.includes(each));

@@ -1,5 +1,5 @@
 // The list of ACLs, and the form that adds some.
-import { h, patch } from '../shared/dom.js';
+import { h, patch, verbatim } from '../shared/dom.js';
 import { option } from '../shared/quote.js';
 import { acls, aclResource, tool } from './commands.js';
 import { truncate, visible } from './format.js';
@@ -43,8 +43,8 @@ function row(page, acl) {
     notice: notice('warning', isAllow ? 'acl-allow-removal' : 'acl-deny-removal', values),
   };
   return [
-    values.principal, h('span', { class: isAllow ? 'good' : 'bad' }, t(isAllow ? 'acl-allow' : 'acl-deny')), operation, resource(acl),
-    h('span', { class: host === '*' && 'is-any' }, shortName(host)), actionButton(page, t('remove'), removal, 'quiet'),
+    verbatim(values.principal), h('span', { class: isAllow ? 'good' : 'bad' }, t(isAllow ? 'acl-allow' : 'acl-deny')), operation, resource(acl),
+    h('span', { class: host === '*' && 'is-any' }, verbatim(shortName(host))), actionButton(page, t('remove'), removal, 'quiet'),
   ];
 }
 

@@ -1,5 +1,6 @@
 // The console's frame: navigation, polling and keyboard shortcuts around one view and the command bar.
 import { h, patch } from '../shared/dom.js';
+import { allowTranslation } from '../shared/translation.js';
 import { aclsView, addAclView } from './acls.js';
 import { alerts } from './alerts.js';
 import { CommandBar } from './bar.js';
@@ -93,6 +94,7 @@ class Console {
     const loaded = links.map((link) => new Promise((resolve) => { link.onload = link.onerror = resolve; }));
     /** Resolves when the styles have loaded and the console is visible. */
     this.ready = Promise.all(loaded).then(() => { frame.hidden = false; });
+    allowTranslation(this.#root);
     this.#root.append(...links, frame);
     this.#search.addEventListener('input', () => this.#suggest());
     this.#search.addEventListener('change', () => this.#find());

@@ -1,5 +1,5 @@
 // The Messages tab: filters, the list of messages, and the details of the selected one.
-import { h, patch } from '../shared/dom.js';
+import { h, patch, verbatim } from '../shared/dom.js';
 import { consume, consumeAvro } from './commands.js';
 import { bytes, dateTime, keyColor, parseTime, shortTime, visible } from './format.js';
 import { t } from './messages.js';
@@ -47,7 +47,7 @@ function filterForm(page, onChange) {
     return { from: mode, position: Math.min(position, Number.MAX_SAFE_INTEGER), partition: partition.value, filter };
   };
   /** @param {number} count */
-  const setPartitions = (count) => patch(partition, options([['', t('all')]]), Array.from({ length: count }, (_, each) => h('option', {}, String(each))));
+  const setPartitions = (count) => patch(partition, options([['', t('all')]]), Array.from({ length: count }, (_, each) => h('option', { value: each }, String(each))));
   return { node, read, clear, setPartitions };
 }
 
@@ -57,9 +57,9 @@ function filterForm(page, onChange) {
  */
 const cells = (page, { timestamp, partition, offset, key, value, size, transaction, is_avro: isAvro }) => [
   shortTime(timestamp, page.cluster.wall_ms), [h('small', {}, `${t('partition')} `), String(partition)], [h('small', {}, `${t('offset')} `), String(offset)],
-  key === null ? h('i', {}, 'null') : h('span', { class: `key ${keyColor(key)}` }, visible(key)),
+  key === null ? h('i', {}, 'null') : h('span', { translate: 'no', class: `key ${keyColor(key)}` }, visible(key)),
   [transaction !== null && transaction !== 'committed' && h('span', { class: 'badge' }, t(`transaction-${transaction}`)),
-    isAvro && h('span', { class: 'badge' }, t('format-avro')), value === null ? h('i', {}, t('tombstone')) : visible(value)],
+    isAvro && h('span', { class: 'badge' }, t('format-avro')), value === null ? h('i', {}, t('tombstone')) : verbatim(visible(value))],
   bytes(size),
 ];
 

@@ -1,5 +1,5 @@
 // Kafka Connect: the list of connectors, and one connector with its tasks, traces and configuration.
-import { h, patch } from '../shared/dom.js';
+import { h, patch, verbatim } from '../shared/dom.js';
 import { curl } from './commands.js';
 import { truncate, visible } from './format.js';
 import { t } from './messages.js';
@@ -43,7 +43,7 @@ export function connectorsView(page) {
     const found = all.filter(({ connector }) => connector.name.toLowerCase().includes(search.value.trim().toLowerCase()));
     const columns = [t('name'), t('connector-type'), t('connector-class'), t('state'), t('tab-tasks'), t('connect-cluster')];
     const table = limitedList(columns, found, ({ cluster, connector }) => [
-      link(page, ['connector', cluster.name, connector.name], name(connector.name)), connector.kind, name(connector.class.split('.').at(-1) ?? ''),
+      link(page, ['connector', cluster.name, connector.name], verbatim(name(connector.name))), connector.kind, verbatim(name(connector.class.split('.').at(-1) ?? '')),
       state(connector.status), taskSummary(connector), name(cluster.name),
     ], 'is-connectors');
     if (connect.length === 0) patch(body, empty(t('no-workers'), t('no-workers-text')));
@@ -105,5 +105,5 @@ export function connectorView(page, clusterName = '', id = '', tab = 'tasks') {
     if (connector) patch(body, isConfiguration ? configurationTab(connector) : tasksTab(connector));
     else patch(body, cluster ? empty(t('connector-missing', { name: name(id) })) : empty(t('no-workers'), t('no-workers-text')));
   };
-  return { nodes: [h('header', { class: 'title' }, h('h2', {}, name(id)), summary, actions), nav, body], update };
+  return { nodes: [h('header', { class: 'title' }, h('h2', { translate: 'no' }, name(id)), summary, actions), nav, body], update };
 }

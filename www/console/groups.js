@@ -1,5 +1,5 @@
 // Consumer groups and share groups: the list, and one group with its offsets, members and the Delete action.
-import { h, patch } from '../shared/dom.js';
+import { h, patch, verbatim } from '../shared/dom.js';
 import { lagTrend } from './alerts.js';
 import { groupTool, tool } from './commands.js';
 import { number, truncate, visible } from './format.js';
@@ -24,7 +24,7 @@ const knownLag = ({ kind, topics, lag, is_lag_partial: isPartial }) =>
  * @param {Page} page
  * @param {string} id
  */
-export const groupLink = (page, id) => link(page, ['group', id], name(id) || '""');
+export const groupLink = (page, id) => link(page, ['group', id], verbatim(name(id)) || '""');
 
 /**
  * @param {Page} page
@@ -78,7 +78,7 @@ function offsetsTable(page, { kind }, { members, offsets }) {
   const rows = offsets.map(({ topic, partition, committed, bounds, lag, history }) => {
     const owners = members.filter(({ assignment }) => Object.hasOwn(assignment, topic) && assignment[topic].includes(partition));
     return [
-      link(page, ['topic', topic], `${topic}-${partition}`), name(owners.map((member) => member.client_id).join(', ')) || h('i', {}, t('unassigned')),
+      link(page, ['topic', topic], verbatim(`${topic}-${partition}`)), verbatim(name(owners.map((member) => member.client_id).join(', '))) || h('i', {}, t('unassigned')),
       String(committed ?? '–'), String(bounds?.end ?? '–'), h('strong', {}, lag === null ? '–' : number(lag)), lagPlot(page, history, `${topic}-${partition}`),
     ];
   });
@@ -89,8 +89,8 @@ function offsetsTable(page, { kind }, { members, offsets }) {
 /** @param {Group} group */
 function membersTable({ members }) {
   const rows = members.map((member) => [
-    name(member.client_id), h('code', {}, name(member.member_id)), name(member.instance_id ?? '–'),
-    Object.entries(member.assignment).map(([topic, partitions]) => `${topic}: ${partitions.join(', ')}`).join('; ') || h('i', {}, t('unassigned')),
+    verbatim(name(member.client_id)), h('code', {}, name(member.member_id)), verbatim(name(member.instance_id ?? '–')),
+    verbatim(Object.entries(member.assignment).map(([topic, partitions]) => `${topic}: ${partitions.join(', ')}`).join('; ')) || h('i', {}, t('unassigned')),
   ]);
   return rows.length > 0 ? list([t('client-id'), t('member-id'), t('instance-id'), t('assignment')], rows) : empty(t('no-members'));
 }
@@ -129,5 +129,5 @@ export function groupView(page, id = '', tab = 'offsets') {
       patch(table, tab === 'members' ? membersTable(details) : offsetsTable(page, group, details));
     }
   };
-  return { nodes: [h('header', { class: 'title' }, h('h2', {}, name(id)), summary, actions), nav, body], update, close: () => reset?.close?.() };
+  return { nodes: [h('header', { class: 'title' }, h('h2', { translate: 'no' }, name(id)), summary, actions), nav, body], update, close: () => reset?.close?.() };
 }

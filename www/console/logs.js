@@ -37,7 +37,7 @@ function command({ node, text, levels }) {
 }
 
 /** @param {LogEntry} entry */
-const row = ({ node, time, level, text }) => h('div', { class: `log-entry is-${level.toLowerCase()}` },
+const row = ({ node, time, level, text }) => h('div', { translate: 'no', class: `log-entry is-${level.toLowerCase()}` },
   nodeBadge(node), h('span', { class: 'muted', title: time }, time.split(' ').at(-1)), h('strong', {}, level), h('span', {}, withManualLinks(text)));
 
 /**

@@ -1,5 +1,5 @@
 // The overview: alerts, then brokers, the largest topics, the groups with the most lag, and the quorum.
-import { h, patch } from '../shared/dom.js';
+import { h, patch, verbatim } from '../shared/dom.js';
 import { alerts } from './alerts.js';
 import { describeQuorum, tool } from './commands.js';
 import { bytes, number } from './format.js';
@@ -53,7 +53,7 @@ function brokersPanel(page) {
 function topicsPanel(page) {
   const topics = page.cluster.topics.filter((topic) => !topic.is_internal).sort((a, b) => b.offline - a.offline || b.messages - a.messages);
   const rows = topics.slice(0, PANEL_ROWS).map((topic) =>
-    [link(page, ['topic', topic.name], topic.name), partitionsCell(topic), number(topic.messages), number(topic.messages_per_second)]);
+    [link(page, ['topic', topic.name], verbatim(topic.name)), partitionsCell(topic), number(topic.messages), number(topic.messages_per_second)]);
   return panel(link(page, ['topics'], t('all-topics', { count: topics.length })),
     rows.length > 0 ? list([t('name'), t('partitions'), t('messages'), t('message-rate')], rows) : h('p', {}, t('no-topics')));
 }

@@ -121,7 +121,7 @@ export function produceView(page, topic) {
   const update = () => {
     const partitions = page.cluster.topics.find(({ name }) => name === topic)?.partitions ?? 0;
     const selected = partition.options.length > 0 ? partition.value : draft.partition;
-    patch(partition, options([['', t('partition-auto')]]), Array.from({ length: partitions }, (_, each) => h('option', {}, String(each))));
+    patch(partition, options([['', t('partition-auto')]]), Array.from({ length: partitions }, (_, each) => h('option', { value: each }, String(each))));
     if (partition.value !== selected) partition.value = selected;
     value.disabled = isNull.checked;
     const message = {

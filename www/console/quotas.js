@@ -1,5 +1,5 @@
 // Client quotas: the ones that are set, and a form that sets one.
-import { h, patch } from '../shared/dom.js';
+import { h, patch, verbatim } from '../shared/dom.js';
 import { configs, deleteConfig, setConfig, tool } from './commands.js';
 import { number, readable, truncate, visible } from './format.js';
 import { t } from './messages.js';
@@ -21,7 +21,7 @@ function rows(page, { entity, values }) {
   return Object.entries(values).map(([key, value]) => {
     const size = readable(key, String(value));
     const removal = { command: configs(page.cluster, selector, ...deleteConfig(key)), label: t('quota-remove'), notice: notice('warning', 'quota-removal', { key, name }) };
-    return [name, h('code', {}, key), size ? t('per-second', { amount: size }) : number(value), actionButton(page, t('remove'), removal, 'quiet')];
+    return [verbatim(name), h('code', {}, key), size ? t('per-second', { amount: size }) : number(value), actionButton(page, t('remove'), removal, 'quiet')];
   });
 }
 
@@ -32,7 +32,7 @@ function rows(page, { entity, values }) {
 export function quotasView(page) {
   const type = h('select', {}, options([['clients', t('client-id')], ['users', t('user')]]));
   const name = input({ placeholder: t('quota-default') });
-  const key = h('select', {}, options(QUOTAS.map((each) => [each, each])));
+  const key = h('select', { translate: 'no' }, options(QUOTAS.map((each) => [each, each])));
   const limit = input({ type: 'number', min: 1, placeholder: 1_048_576 });
   const [table, meaning] = [h('div'), h('p', { class: 'muted' })];
   const update = () => {

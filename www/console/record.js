@@ -1,5 +1,5 @@
 // The details of one message: its key, headers and value, and which groups have consumed it.
-import { h, patch } from '../shared/dom.js';
+import { h, patch, withName } from '../shared/dom.js';
 import { consumeOne } from './commands.js';
 import { toDraft } from './draft.js';
 import { bytes, dateTime, truncate, visible } from './format.js';
@@ -48,9 +48,10 @@ async function consumers(page, topic, { partition, offset }) {
   return Promise.all(groupsOf(page.cluster, topic).slice(0, MAX_GROUPS).map(async ({ id }) => {
     const { offsets } = await page.query('group', { id });
     const committed = offsets.find((each) => each.topic === topic && each.partition === partition)?.committed ?? null;
-    const values = { group: visible(truncate(id, 80)), offset: String(committed) };
-    if (committed !== null && committed > offset) return h('span', { class: 'good' }, t('record-consumed', values));
-    return h('span', { class: 'warn' }, t(committed === null ? 'record-no-commit' : 'record-pending', values));
+    const uncommitted = committed === null ? 'record-no-commit' : 'record-pending';
+    const isConsumed = committed !== null && committed > offset;
+    const state = (/** @type {string} */ group) => t(isConsumed ? 'record-consumed' : uncommitted, { group, offset: String(committed) });
+    return h('span', { class: isConsumed ? 'good' : 'warn' }, withName(state, visible(truncate(id, 80))));
   }));
 }
 

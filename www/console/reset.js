@@ -1,5 +1,5 @@
 // Resets a group's offsets for one topic, after a preview of how many records will be redelivered or skipped.
-import { h, patch } from '../shared/dom.js';
+import { h, patch, verbatim } from '../shared/dom.js';
 import { option } from '../shared/quote.js';
 import { groupTool } from './commands.js';
 import { dateTime, parseTime, truncate, visible } from './format.js';
@@ -41,7 +41,7 @@ function previewRow(move) {
   const track = to !== null && h('span', { class: 'track', 'aria-hidden': 'true' },
     h('i', { class: isBack ? 'is-back' : 'is-forward', style: `inset-inline: ${Math.min(from, until)}% ${100 - Math.max(from, until)}%` }),
     h('b', { class: 'is-current', style: `inset-inline-start: ${from}%` }), h('b', { style: `inset-inline-start: ${until}%` }));
-  return [name, String(current ?? '–'), h('strong', {}, String(to ?? '–')), effect, track];
+  return [verbatim(name), String(current ?? '–'), h('strong', {}, String(to ?? '–')), effect, track];
 }
 
 /**
@@ -70,7 +70,7 @@ export function resetView(page, { id, kind }) {
   const ways = ['earliest', 'latest', 'timestamp'];
   if (kind !== 'share') ways.push('offset', 'shift');
   const way = segments(t('reset-to'), ways.map((each) => [each, t(`reset-${each}`)]));
-  const topic = h('select');
+  const topic = h('select', { translate: 'no' });
   const time = input({ value: dateTime(page.cluster.wall_ms - 60_000).slice(0, 19), class: 'is-time' });
   const [offset, shift] = [input({ type: 'number', min: 0, value: 0, required: true, class: 'is-short' }), input({ type: 'number', value: -1, required: true, class: 'is-short' })];
   const fields = { timestamp: field(t('timestamp-utc'), time), offset: field(t('offset'), offset), shift: field(t('reset-shift-amount'), shift) };

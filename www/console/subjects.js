@@ -1,5 +1,5 @@
 // The Schema Registry: the list of subjects, and one subject with its versions and their schemas.
-import { h, patch } from '../shared/dom.js';
+import { h, patch, verbatim } from '../shared/dom.js';
 import { curl } from './commands.js';
 import { number, truncate, visible } from './format.js';
 import { t } from './messages.js';
@@ -59,7 +59,7 @@ export function subjectsView(page) {
     const found = all.filter((subject) => subject.name.toLowerCase().includes(search.value.trim().toLowerCase()));
     const columns = [t('subject'), t('schema-name'), t('latest-version'), t('schema-id'), t('compatibility')];
     return patch(body, found.length === 0 ? empty(t('no-name-matches')) : limitedList(columns, found, (subject) => [
-      link(page, ['subject', subject.name], name(subject.name)), name(subject.schema_name), String(subject.version), String(subject.id), level(subject),
+      link(page, ['subject', subject.name], verbatim(name(subject.name))), verbatim(name(subject.schema_name)), String(subject.version), String(subject.id), level(subject),
     ], 'is-subjects'));
   };
   return { nodes: [h('header', { class: 'title' }, h('h2', {}, t('section-subjects')), search), body], update };
@@ -107,5 +107,5 @@ export function subjectView(page, id = '', version = '') {
       patch(body, page.cluster.registry_port === null ? noRegistry() : empty(t('subject-missing', { name: name(id) })));
     }
   };
-  return { nodes: [h('header', { class: 'title' }, h('h2', {}, name(id)), summary, actions), body], update };
+  return { nodes: [h('header', { class: 'title' }, h('h2', { translate: 'no' }, name(id)), summary, actions), body], update };
 }

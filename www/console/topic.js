@@ -68,7 +68,7 @@ export function topicView(page, name = '', asked = 'messages') {
     }
     return view.update();
   };
-  const nodes = [h('header', { class: 'title' }, h('h2', {}, name), summary, actions), nav, body];
+  const nodes = [h('header', { class: 'title' }, h('h2', { translate: 'no' }, name), summary, actions), nav, body];
   return { nodes, update, onKey: (key) => Boolean(view?.onKey?.(key)), close: () => view?.close?.() };
 }
 

@@ -35,7 +35,7 @@ export function topicsView(page) {
     columns: [t('name'), t('partitions'), t('replication-factor'), t('messages'), t('message-rate'), t('size'), t('section-groups')],
     open: ({ name }) => page.go('topic', name),
     cells: (topic) => [
-      h('strong', {}, topic.name), [partitionsCell(topic), h('small', {}, ` ${t('partitions')}`)], number(topic.replication_factor),
+      h('strong', { translate: 'no' }, topic.name), [partitionsCell(topic), h('small', {}, ` ${t('partitions')}`)], number(topic.replication_factor),
       [number(topic.messages), h('small', {}, ` ${t('messages')}`)], number(topic.messages_per_second), bytes(topic.size_bytes),
       visible(groupsOf(page.cluster, topic.name).map(({ id }) => id).join(', ')),
     ],
@@ -78,7 +78,7 @@ export function createTopicView(page) {
   const name = input({ 'data-autofocus': true });
   const partitions = input({ type: 'number', min: 1, value: 3 });
   const factor = input({ type: 'number', min: 1, value: Math.max(1, Math.min(3, page.cluster.brokers.length)) });
-  const policy = h('select', {}, ['delete', 'compact', 'compact,delete'].map((value) => h('option', {}, value)));
+  const policy = h('select', { translate: 'no' }, ['delete', 'compact', 'compact,delete'].map((value) => h('option', {}, value)));
   const update = () => {
     const topic = name.value.trim();
     const command = tool(page.cluster, 'topics', '--create', option('topic', topic || 'NAME'), option('partitions', partitions.value),

@@ -1,5 +1,5 @@
 // The users that the cluster knows, and the form that sets a SCRAM password. No query returns a password or a key.
-import { h, patch } from '../shared/dom.js';
+import { h, patch, verbatim } from '../shared/dom.js';
 import { option } from '../shared/quote.js';
 import { securityHeader, shortName } from './acls.js';
 import { configs, deleteConfig, tool } from './commands.js';
@@ -48,7 +48,7 @@ export function usersView(page) {
   const [filters, body] = [form(page, 'filters', search), h('div')];
   /** @param {User} user */
   const cells = (user) => [
-    [shortName(user.name), ' ', user.is_super_user && h('span', { class: 'badge is-own' }, t('super-user'))], credentials(page, user),
+    [verbatim(shortName(user.name)), ' ', user.is_super_user && h('span', { class: 'badge is-own' }, t('super-user'))], credentials(page, user),
     user.acls > 0 ? link(page, ['acls', `User:${user.name}`], t('acl-count', { count: user.acls })) : t('acl-count', { count: 0 }), quotas(page, user),
   ];
   const update = async () => {

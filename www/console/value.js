@@ -59,10 +59,10 @@ function parseJson(text) {
  * @returns {HTMLElement}
  */
 function jsonNode(name, value, depth) {
-  const label = name !== undefined && h('b', {}, `${visible(truncate(name, 200))}: `);
+  const label = name !== undefined && h('b', { translate: 'no' }, `${visible(truncate(name, 200))}: `);
   if (value === null || typeof value !== 'object' || value instanceof JsonNumber) {
     const text = value instanceof JsonNumber ? value.source : JSON.stringify(value);
-    return h('div', { class: 'json-leaf' }, label, h('span', { class: typeof value === 'string' ? 'is-string' : 'is-literal' }, visible(truncate(text, TEXT_STEP))));
+    return h('div', { translate: 'no', class: 'json-leaf' }, label, h('span', { class: typeof value === 'string' ? 'is-string' : 'is-literal' }, visible(truncate(text, TEXT_STEP))));
   }
   const entries = Object.entries(value);
   const size = Array.isArray(value) ? `[${entries.length}]` : `{${entries.length}}`;

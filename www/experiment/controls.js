@@ -36,7 +36,7 @@ function handle(session, index) {
   const segment = (/** @type {string} */ value, /** @type {number} */ at) => h('label', {},
     h('input', { type: 'radio', name, 'data-checked': String(at === chosen), oninput: () => session.choose(index, at) }), value);
   return h('div', { class: 'handle', 'data-handle': name }, title,
-    h('div', { class: 'handle-segments', role: 'radiogroup', 'aria-labelledby': title.id }, values.map(segment)));
+    h('div', { translate: 'no', class: 'handle-segments', role: 'radiogroup', 'aria-labelledby': title.id }, values.map(segment)));
 }
 
 /** @param {Session} session */

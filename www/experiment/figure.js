@@ -26,7 +26,7 @@ const place = ({ length }, from, to = from) => `--from: ${from / length}; --size
  */
 function cell(session, figure, { from, to, tone, text, note, actor }) {
   return h('li', { class: `run-cell is-${tone} ${actor ? hue(session.head, actor) : ''}`, style: place(figure, from, to), title: `${text} ${note}`.trim() || undefined },
-    h('span', { 'data-short': actor === text ? letter(text) : undefined }, h('span', {}, text)), note && h('small', {}, note));
+    h('span', { translate: actor === text && 'no', 'data-short': actor === text ? letter(text) : undefined }, h('span', {}, text)), note && h('small', {}, note));
 }
 
 /**

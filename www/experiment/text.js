@@ -25,7 +25,7 @@ export const letter = (name) => / (\w)$/.exec(name)?.[1] ?? name[0];
  */
 function chip(head, name) {
   const isConsumer = head.actor?.find((actor) => actor.name === name)?.role === 'consumer' || name.startsWith('Consumer');
-  return h('span', { class: `actor ${hue(head, name)}${isConsumer ? ' is-consumer' : ''}` },
+  return h('span', { translate: 'no', class: `actor ${hue(head, name)}${isConsumer ? ' is-consumer' : ''}` },
     h('i', { 'aria-hidden': 'true', 'data-letter': letter(name) }), h('span', {}, name));
 }
 

@@ -40,7 +40,7 @@ function records(view, broker, isLeader) {
       'is-pending': isLeader && offset >= (leader?.high_watermark ?? 0),
       'is-lost': isLost,
     });
-    const cell = h('li', { class: state, 'data-order': value?.split(' ')[1] ?? '' }, value ?? '');
+    const cell = h('li', { translate: 'no', class: state, 'data-order': value?.split(' ')[1] ?? '' }, value ?? '');
     if (isLost) cell.append(h('em', {}, message('demo-lost')));
     return cell;
   });

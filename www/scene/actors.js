@@ -14,5 +14,5 @@ export const actorOf = ({ actors }, pid) => actors.find(({ pids }) => pids.inclu
  * The same chip as in the lesson's text and on the terminal's tab.
  * @param {Actor} actor
  */
-export const actorChip = ({ name, letter, hue, is_consumer: isConsumer }) => h('span', { class: `actor ${hue} ${isConsumer ? 'is-consumer' : ''}` },
+export const actorChip = ({ name, letter, hue, is_consumer: isConsumer }) => h('span', { translate: 'no', class: `actor ${hue} ${isConsumer ? 'is-consumer' : ''}` },
   h('i', { 'aria-hidden': 'true', 'data-letter': letter }), h('span', {}, name));

@@ -96,7 +96,7 @@ function optionNode({ route, title, label, text, sample, lesson, foundIn }, id, 
   if (lesson) option.append(h('small', {}, message(details, { chapter: lesson.chapter, minutes: lesson.minutes })));
   if (foundIn) option.append(h('small', {}, message('search-in-lesson', { title: foundIn.title })));
   if (text) option.append(h('span', {}, ...highlighted(text, marked, true)));
-  if (sample) option.append(h('samp', {}, ...highlighted(sample, isMatch)));
+  if (sample) option.append(h('samp', { translate: 'no' }, ...highlighted(sample, isMatch)));
   return option;
 }
 

@@ -108,7 +108,7 @@ function drawCard({ layer, check, finding }, isBrief) {
       h('span', { class: 'gate-result', role: 'img', 'aria-label': t(LABELS[check]) }),
       h('h4', {}, t(`check-${layer}`)), (layer === 'tls' || layer === 'sasl') && h('small', {}, t(`check-${layer}-purpose`))),
     list ?? [
-      value && h('p', {}, label && h('small', {}, label), h('b', { title: value }, breakAfterCommas(value))),
+      value && h('p', {}, label && h('small', {}, label), h('b', { translate: 'no', title: value }, breakAfterCommas(value))),
       detail && !isBrief && h('small', {}, withCode(detail)),
     ]);
 }

@@ -70,7 +70,7 @@ function listenerLane(view, snapshot, name) {
   return h('li', { class: 'listener-lane', 'data-place': places(`listener:${name}`) },
     h('ul', { class: 'listener-users' }, users.length > 0 ? users : h('li', { class: 'is-absent' }, t('listener-unused'))),
     h('section', { class: users.length > 0 ? 'is-used' : undefined },
-      h('header', {}, h('h3', {}, name), h('small', {}, layers.join(' · '))),
+      h('header', {}, h('h3', { translate: 'no' }, name), h('small', {}, layers.join(' · '))),
       h('ul', {}, view.brokers.map(({ id, listeners }, index) => {
         const [port, isDown] = [own[index]?.address.replace(/^.*:/, ''), listeners.length === 0];
         return h('li', { class: port ? undefined : isDown ? 'is-down' : 'is-absent', 'data-place': `listeners:${id}` },

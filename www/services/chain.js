@@ -62,7 +62,7 @@ function rowsOf(cx, pipeline, steps) {
 /** @param {FollowedField | undefined} field */
 const fieldCell = (field) => h('span', { class: `chain-field ${field?.change ? `is-${field.change}` : ''}` }, field && [
   field.change && h('span', { class: 'sr' }, t(field.change === 'removed' ? 'field-removed' : 'field-changed')),
-  h('b', { class: 'one-line' }, field.name), h('code', { class: 'one-line', title: field.value }, field.value),
+  h('b', { translate: 'no', class: 'one-line' }, field.name), h('code', { class: 'one-line', title: field.value }, field.value),
 ]);
 
 /** @param {Step | undefined} step */
@@ -86,7 +86,7 @@ export function chain(cx, pipeline) {
     const fields = fieldsOf(textOf(step) ?? '');
     before = fields.length > 0 ? follow(fields, before) : undefined;
     return h('li', { class: isTransform ? 'is-transform' : '', 'data-place': [place, ...(index === rows.length - 1 ? renamed : [])].join(' ').trim() || undefined },
-      h('div', {}, h('small', { class: 'one-line' }, title), h('b', {}, name)),
+      h('div', {}, h('small', { class: 'one-line' }, title), h('b', { translate: 'no' }, name)),
       before ? h('div', { class: 'chain-fields' }, before.map(fieldCell)) : wholeValue(step));
   }));
 }

@@ -1,5 +1,5 @@
 // The scene `connect` in a lesson's step: a topic's latest records, with its source above and what its sink made of each below.
-import { h } from '../shared/dom.js';
+import { h, withName } from '../shared/dom.js';
 import { textOf } from './chain.js';
 import { fieldsOf } from './fields.js';
 import { name, places, ranked, recordCount } from './format.js';
@@ -83,7 +83,7 @@ function tileValue(text) {
  * @param {Child} [content]
  */
 const store = ({ title, name: subject, note, place }, content) => h('section', { class: 'flow-store', 'data-place': place },
-  h('h3', {}, h('small', {}, title), h('span', { class: 'one-line' }, subject), note && h('small', {}, note)), content);
+  h('h3', {}, h('small', {}, title), h('span', { translate: 'no', class: 'one-line' }, subject), note && h('small', {}, note)), content);
 
 /** @param {HTMLElement[]} items */
 const tiles = (items) => items.length > 0 && h('ol', { class: 'flow-tiles' }, items);
@@ -96,7 +96,7 @@ const tiles = (items) => items.length > 0 && h('ol', { class: 'flow-tiles' }, it
 const topicStore = ({ snapshot }, topics, records) => store(
   { title: t('topic'), name: topics.join(', '), note: t('records', { count: recordCount(snapshot, topics) }), place: places(...topics.map((topic) => `topic:${topic}`)) },
   tiles(records.map(({ offset, key, text, hue, trace, isDeadLetter }) => h('li', { class: trace?.last.error || isDeadLetter ? 'is-failed' : hue },
-    h('small', { class: 'flow-position' }, h('span', {}, t('wire-offset', { offset: String(offset) })), key && h('b', {}, t('flow-key', { key }))), tileValue(text)))));
+    h('small', { class: 'flow-position' }, h('span', {}, t('wire-offset', { offset: String(offset) })), key && h('b', {}, withName((key) => t('flow-key', { key }), key))), tileValue(text)))));
 
 /**
  * The ID of the document that a search index got for a record, if it is the record's key or a field that the sink copies there.
@@ -165,7 +165,7 @@ function connectorCard(cx, connector) {
   const { row, status, tasks } = connector;
   const error = tasks.find((task) => task.error)?.error?.message ?? (status === 'failed' && row.status.trace?.split('\n')[0]);
   return h('section', { class: 'flow-connector', 'data-status': toneOf(status) },
-    h('h3', {}, h('small', {}, t(`task-${row.kind}`, { count: 0 })), h('span', { class: 'one-line' }, row.name)),
+    h('h3', {}, h('small', {}, t(`task-${row.kind}`, { count: 0 })), h('span', { translate: 'no', class: 'one-line' }, row.name)),
     h('span', { class: 'scene-state' }, status === 'failed' && tasks.length > 0 ? t('flow-task-failed') : t(`state-${status}`)),
     converterLine(cx, connector), offsetLine(cx, connector), error && h('p', { class: 'flow-error', title: error }, error.replace(/:\s*$/, '')));
 }
@@ -182,7 +182,7 @@ const deadLetterStore = (cx, topic, headers) => store(
   { title: t('dead-letter-topic'), name: topic, note: t('records', { count: recordCount(cx.snapshot, [topic]) }), place: places(`topic:${topic}`, 'mark:dead-letter') },
   [
     tiles(latestRecords(cx, [topic]).slice(-1).map(({ text }) => h('li', { class: 'is-failed' }, name(text)))),
-    headers.length > 0 && h('dl', {}, headers.map(([key, value]) => [h('dt', {}, key), h('dd', {}, value)])),
+    headers.length > 0 && h('dl', { translate: 'no' }, headers.map(([key, value]) => [h('dt', {}, key), h('dd', {}, value)])),
   ]);
 
 /**
@@ -210,7 +210,7 @@ function workerCards(cx, connectors) {
   const { workers } = cx.snapshot;
   const tasksOn = (/** @type {unknown} */ worker) => connectors.flatMap((connector) => connector.slots.filter((slot) => slot.worker === worker).map(({ id, status }) =>
     h('div', { class: 'flow-connector', 'data-status': toneOf(status), 'data-place': worker ? sidePlace(connector) : 'mark:nobody' },
-      h('h3', {}, h('small', {}, t(`task-${connector.row.kind}`, { count: 1 })), h('span', {}, id)),
+      h('h3', {}, h('small', {}, t(`task-${connector.row.kind}`, { count: 1 })), h('span', { translate: 'no' }, id)),
       worker ? offsetLine(cx, connector) : h('span', { class: 'scene-state' }, t('tasks-unassigned')))));
   const exited = exitedServices(cx.snapshot).flatMap(({ port }) => (port ? { port, status: /** @type {const} */ ('exited'), isLeader: false } : []));
   const running = (workers ?? []).map((worker) => ({ port: portOf(worker), status: workerStatus(worker), isLeader: worker.group?.leader === worker.id, worker }));

@@ -121,7 +121,7 @@ function deadLetters(cx, topic, trace, stored) {
     h('div', { class: 'pipe-headline' }, h('h3', {}, t('dead-letter-topic')), name(topic), h('small', {}, t('records', { count }))),
     trace && stored && 'value' in stored && [
       h('code', { class: 'dead-letter-value' }, describeValue(cx, stored, true)[0]),
-      headers.length > 0 ? h('dl', {}, headers.map(([key, value]) => [h('dt', {}, key), h('dd', {}, value)])) : h('small', {}, t('dead-letter-no-headers')),
+      headers.length > 0 ? h('dl', { translate: 'no' }, headers.map(([key, value]) => [h('dt', {}, key), h('dd', {}, value)])) : h('small', {}, t('dead-letter-no-headers')),
     ]);
 }
 

@@ -116,7 +116,7 @@ export function schemas(room) {
   const list = focuses.length > 1 && h('div', { class: 'scene-choice scene-list', role: 'group', 'aria-label': t('subjects') }, focuses.map((other) => h('button', {
     type: 'button', class: 'button', title: other.name, 'aria-pressed': String(other === focus), 'data-place': other !== focus && places(...placesOf(other)),
     onclick: () => cx.choose({ subject: placesOf(other)[0] }),
-  }, h('span', { class: 'one-line' }, other.name))));
+  }, h('span', { translate: 'no', class: 'one-line' }, other.name))));
   const content = h('div', { class: `wire ${cx.width < MIN_WIDTH ? 'is-stacked' : 'is-row'}`, style: `--client: ${CLIENT_WIDTH}px; --width: ${cx.width}px` },
     box,
     snapshot.schemas?.registry && !hidesId && requested.some((one) => one !== undefined) && links(cx.width, ids, requested, id),

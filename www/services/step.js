@@ -1,6 +1,6 @@
 // The scene `schemas` in a lesson's step: its actors around the topic, and the registry or a record's bytes only if it is about them.
 import { actorChip } from '../scene/actors.js';
-import { h } from '../shared/dom.js';
+import { h, withName } from '../shared/dom.js';
 import { hex, name, places, printable, programOf } from './format.js';
 import { t } from './messages.js';
 import { avroOf, clientsOf, recordKey, resolvedFields } from './subjects.js';
@@ -61,7 +61,7 @@ function recordRow({ snapshot }, record, areAllAvro) {
     h('small', {}, t('wire-offset', { offset: String(offset) })),
     hasBytes && h('code', { class: 'wire-start' }, h('b', { 'data-place': places(areAllAvro && 'mark:magic-byte') }, hex(start.slice(0, 1), 1)), ` ${hex(start.slice(1), MAX_BYTES - 1, length - 1)}`),
     avro && !hasBytes && h('span', { class: 'wire-tag' }, 'Avro'), !(avro && hasBytes) && h('code', {}, text),
-    next.map(([group]) => h('small', { class: 'one-line is-next' }, t('wire-committed', { group }))));
+    next.map(([group]) => h('small', { class: 'one-line is-next' }, withName((group) => t('wire-committed', { group }), group))));
 }
 
 /**
@@ -70,7 +70,7 @@ function recordRow({ snapshot }, record, areAllAvro) {
  * @param {WireRecord[]} records
  */
 const recordList = (cx, topic, records) => h('section', { class: 'wire-topic', 'data-place': places(`topic:${topic}`) },
-  h('h3', {}, h('small', {}, t('topic')), h('span', { class: 'one-line' }, topic)),
+  h('h3', {}, h('small', {}, t('topic')), h('span', { translate: 'no', class: 'one-line' }, topic)),
   records.length > 0 ? h('ol', { class: 'wire-records' }, records.slice(-MAX_RECORDS).map((record) => recordRow(cx, record, records.every(avroOf)))) : textRecords(cx, topic));
 
 /**

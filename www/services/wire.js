@@ -1,5 +1,5 @@
 // The topic's card: one record split according to the wire format, or the latest records as text.
-import { h } from '../shared/dom.js';
+import { h, withName } from '../shared/dom.js';
 import { hex, places, printable, quietButton } from './format.js';
 import { t } from './messages.js';
 import { recordKey } from './subjects.js';
@@ -79,7 +79,7 @@ export function textRecords({ snapshot }, topic) {
       h('small', {}, t(label, { partition: String(partition), offset: String(offset) })),
       h('code', {}, value?.replace(/\p{Cc}/gu, '·') ?? 'null', new TextEncoder().encode(value ?? '').length < size && '…'),
       snapshot.committed.filter((row) => row[1] === topic && row[2] === partition && row[3] === offset)
-        .map(([group]) => h('small', { class: 'one-line is-next', title: group }, t('wire-committed', { group }))))));
+        .map(([group]) => h('small', { class: 'one-line is-next', title: group }, withName((group) => t('wire-committed', { group }), group))))));
 }
 
 /**
@@ -90,7 +90,7 @@ export function textRecords({ snapshot }, topic) {
  */
 export function topicCard(cx, topic, records, record) {
   const attributes = { class: 'wire-topic', 'data-place': places(`topic:${topic}`) };
-  const title = h('h3', { class: 'one-line', title: topic }, topic);
+  const title = h('h3', { translate: 'no', class: 'one-line', title: topic }, topic);
   if (!record) return h('section', attributes, title, textRecords(cx, topic));
   const [[parts, sentence], previous] = [split(record), records.at(records.indexOf(record) - 1) ?? record];
   return h('section', attributes,

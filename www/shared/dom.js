@@ -1,4 +1,5 @@
 // Builds, updates and finds elements. Strings always become text nodes, so nothing from the cluster is ever parsed as HTML.
+import { ownChildrenOf, ownTextOf, settleTranslation } from './translation.js';
 
 /**
  * @typedef {Node | string | false | null | undefined} Leaf
@@ -54,7 +55,27 @@ function fill(node, attributes, children) {
  * @param {Attributes} [attributes]
  * @param {...Child} children
  */
-export const h = (tag, attributes = {}, ...children) => fill(document.createElement(tag), attributes, children);
+export function h(tag, attributes = {}, ...children) {
+  const node = document.createElement(tag);
+  if (tag === 'code' || tag === 'pre') node.translate = false;
+  return fill(node, attributes, children);
+}
+
+/**
+ * A name or a record's content, which a browser's translator must leave as it is.
+ * @param {string} text
+ */
+export const verbatim = (text) => text && h('bdi', { translate: 'no' }, text);
+
+/**
+ * A message with a name in it that is not translated.
+ * @param {(name: string) => string} message
+ * @param {string} name
+ */
+export function withName(message, name) {
+  const [before, ...rest] = message('\0').split('\0');
+  return h('bdi', { dir: 'ltr' }, before, rest.map((after) => [verbatim(name), after]));
+}
 
 /**
  * Creates an SVG element.
@@ -66,11 +87,12 @@ export const svg = (tag, attributes, ...children) =>
   fill(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
 
 /**
- * Makes an element's children equal to new ones. It reuses the existing nodes, so focus, selection and hover survive a poll.
+ * Makes an element's children equal to new ones. It reuses the existing nodes, so focus, selection, hover and translations survive a poll.
  * @param {Node} parent
  * @param {...Child} children
  */
 export function patch(parent, ...children) {
+  settleTranslation();
   patchChildren(parent, toNodes(children));
 }
 
@@ -79,19 +101,14 @@ export function patch(parent, ...children) {
  * @param {Node[]} wanted
  */
 function patchChildren(parent, wanted) {
-  let old = parent.firstChild;
-  for (const node of wanted) {
-    const next = old?.nextSibling ?? null;
+  const present = ownChildrenOf(parent);
+  for (const old of present.slice(wanted.length)) parent.removeChild(old);
+  for (const [index, node] of wanted.entries()) {
+    const old = present.at(index);
     if (!old) parent.appendChild(node);
-    else if (old.nodeName !== node.nodeName) old.replaceWith(node);
+    else if (old.nodeName !== node.nodeName) parent.replaceChild(node, old);
     else if (old instanceof Element && node instanceof Element) patchElement(old, node);
-    else if (old.nodeValue !== node.nodeValue) old.nodeValue = node.nodeValue;
-    old = next;
-  }
-  while (old) {
-    const next = old.nextSibling;
-    old.remove();
-    old = next;
+    else if (ownTextOf(old) !== node.nodeValue) old.nodeValue = node.nodeValue;
   }
 }
 

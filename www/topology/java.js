@@ -142,9 +142,9 @@ function download() {
 export function javaPanel(cx, sample, properties) {
   const [name, isWhole] = [`${sample}.java`, cx.choices.showsWholeFile ?? false];
   return h('div', { class: 'java-panel' },
-    h('div', { class: 'java-head' }, h('h3', {}, name),
+    h('div', { class: 'java-head' }, h('h3', { translate: 'no' }, name),
       toggle(t('java-whole-file'), isWhole, () => cx.choose({ showsWholeFile: !isWhole }))),
-    h('div', { class: 'java-source', tabindex: 0, role: 'group', 'aria-label': t('java-source', { name }) }, listing(cx, name, new Map(properties))),
+    h('div', { translate: 'no', class: 'java-source', tabindex: 0, role: 'group', 'aria-label': t('java-source', { name }) }, listing(cx, name, new Map(properties))),
     h('div', { class: 'java-foot' }, h('small', {}, t('java-equivalent')),
       h('button', { type: 'button', class: 'button', disabled: typeof project !== 'object', onclick: download }, t('java-download'))));
 }

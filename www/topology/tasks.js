@@ -26,7 +26,7 @@ const operatorText = (operators) => operators.filter((name) => !IMPLIED_OPERATOR
  * @param {Context} cx
  * @param {StoreEntry[]} entries
  */
-const entryList = (cx, entries) => h('dl', { class: 'store-entries' }, entries.map((entry) => h('div', { class: entry.is_dirty && 'is-cached' },
+const entryList = (cx, entries) => h('dl', { translate: 'no', class: 'store-entries' }, entries.map((entry) => h('div', { class: entry.is_dirty && 'is-cached' },
   h('dt', { class: cx.colour(entry.key), title: entryKey(entry) }, entryKey(entry)),
   h('dd', { title: entry.value }, entry.value || '""', entry.is_dirty && h('span', { class: 'sr' }, ` (${t('legend-cached')})`)))));
 
@@ -65,7 +65,7 @@ function taskCard(cx, id, { owner, others }, globalStores = []) {
   const [status, title] = /** @type {const} */ ([taskStatus(owner), id ? t('task', { id }) : t('task-global')]);
   return h('div', { class: 'stream-task', role: 'group', 'aria-label': title, 'data-status': status, 'data-place': id && `task:${id}` },
     h('p', { class: 'stream-task-head' }, h('b', {}, title),
-      owner && [flag(owner.instance), !owner.instance.actor && h('span', { class: 'stream-task-owner' }, owner.instance.name)],
+      owner && [flag(owner.instance), !owner.instance.actor && h('span', { translate: 'no', class: 'stream-task-owner' }, owner.instance.name)],
       owner && dropped([owner.task]),
       h('span', { class: status === 'running' && !cx.snapshot.has_controls ? 'sr' : 'scene-state', title: !owner && t('task-no-owner') }, t(`state-${status}`))),
     owner?.task.stores.map((row) => store(cx, row)),

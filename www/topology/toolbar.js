@@ -32,7 +32,7 @@ export const legend = (snapshot, scene) => h('ul', { class: 'streams-legend', 'a
  * The chip of the actor that an instance plays, or else its letter.
  * @param {Instance} instance
  */
-export const flag = ({ letter, name, actor }) => (actor ? actorChip(actor) : h('span', { class: 'flag', title: name }, letter));
+export const flag = ({ letter, name, actor }) => (actor ? actorChip(actor) : h('span', { translate: 'no', class: 'flag', title: name }, letter));
 
 /** @param {Instance} instance */
 export const stateText = ({ status, is_killed: isKilled, error }) => [t(isKilled ? 'state-killed' : `state-${status}`), error && `: ${simpleName(error)}`];
@@ -51,7 +51,7 @@ function instanceChip(cx, instance) {
   return h('li', { class: 'instance', 'data-status': status, 'data-place': actor?.place },
     h('button', {
       type: 'button', class: 'instance-name', disabled: isInert, title: t('instance-details', { letter, name }), onclick: () => cx.send({ inspect_process: pid }),
-    }, flag(instance), !actor && h('span', { class: 'aside' }, name)),
+    }, flag(instance), !actor && h('span', { translate: 'no', class: 'aside' }, name)),
     h('span', { class: status === 'running' ? 'sr' : 'scene-state' }, stateText(instance)),
     !isInert && cx.snapshot.has_controls && [
       instance.is_paused ? control(t('instance-resume'), { run: `kill -CONT ${pid}` }) : control(t('instance-pause'), { run: `kill -STOP ${pid}` }),

@@ -83,7 +83,7 @@ function record(cx, log, cell, unread) {
   return h('button', {
     type: 'button', class: `tier-record ${cx.colour(shortKey(key))} ${key === null ? '' : 'has-key'} ${mark ?? ''}`, title: label,
     'data-place': places.filter(Boolean).join(' '), onclick: () => cx.send({ inspect_record: [lane, offset] }),
-  }, key !== null && h('b', {}, shortKey(key) || '""'), value === null ? h('i', {}, 'null') : (value !== key || !value) && h('span', {}, value || '""'));
+  }, key !== null && h('b', { translate: 'no' }, shortKey(key) || '""'), value === null ? h('i', {}, 'null') : (value !== key || !value) && h('span', { translate: 'no' }, value || '""'));
 }
 
 /**

@@ -61,7 +61,7 @@ function label({ cx, view, axis: { x }, width, hasOneKey, range }, bar) {
   const left = isInside ? x(bar.start) : beside;
   const node = h('div', { class: `window-label ${isStacked ? 'is-narrow' : ''}`, style: `left: ${left}px; width: ${size}px` },
     h('p', { class: isFlat && 'is-flat' }, h('b', {}, title), h('span', {}, state)),
-    h('p', {}, hasOneKey ? h('b', {}, values) : bar.rows.map(({ key, value }) => h('b', { class: `window-key ${cx.colour(key)}`, title: key }, h('i', {}, key), value))));
+    h('p', {}, hasOneKey ? h('b', {}, values) : bar.rows.map(({ key, value }) => h('b', { translate: 'no', class: `window-key ${cx.colour(key)}`, title: key }, h('i', {}, key), value))));
   return { node, left, right: left + size, lines: isStacked ? textLines + values.length : Math.max(textLines, values.length) };
 }
 

@@ -1,5 +1,5 @@
 // The scene `windows`: event time runs from left to right, and the order of arrival from top to bottom.
-import { h, svg } from '../shared/dom.js';
+import { h, svg, verbatim, withName } from '../shared/dom.js';
 import { owners } from './application.js';
 import { t } from './messages.js';
 import { midnight, seconds, timeAxis } from './time-axis.js';
@@ -94,7 +94,7 @@ function arrivalRow(chart, arrival) {
     h('b', {
       class: `arrival-record ${chart.cx.colour(arrival.key)} ${arrival.accepted > 0 ? '' : 'is-dropped'}`,
       style: `left: ${x - half}px; width: ${2 * half}px`, title: key,
-    }, key && h('span', {}, key), time),
+    }, key && h('span', { translate: 'no' }, key), time),
     h('p', { style: `left: ${left}px; width: ${size}px; text-align: ${left < x ? 'end' : 'start'}` },
       h(tone ? 'b' : 'span', { class: tone }, text), detail && h('span', { class: text.length * CHARACTER > size && 'sr' }, detail)));
 }
@@ -167,18 +167,19 @@ function card(chart, application, { instance, task: { subtopology, partition } }
   const { view, arrivals, cx: { snapshot } } = chart;
   const topic = application.subtopologies.find(({ id }) => id === subtopology)?.sources[0]?.name;
   const hasPartitions = snapshot.logs.filter((log) => log.topic === topic).length > 1;
-  const facts = [
+  const onlyKey = arrivals.find(({ key }) => key !== null)?.key ?? '';
+  const facts = (/** @type {string} */ key) => [
     (snapshot.has_controls || hasPartitions) && t('windows-partition', { number: partition }),
     definition(view),
     (snapshot.has_controls || view.grace_ms > 0) && t('windows-grace', { grace: duration(view.grace_ms) }),
     view.is_suppressed && t('windows-suppressed'),
-    chart.hasOneKey && t('windows-key', { key: arrivals.find(({ key }) => key !== null)?.key ?? '' }),
+    chart.hasOneKey && t('windows-key', { key }),
   ].filter(Boolean).join(' · ');
-  const wrappedLines = Math.floor(`${topic}${facts}`.length * CHARACTER / chart.width);
+  const wrappedLines = Math.floor(`${topic}${facts(onlyKey)}`.length * CHARACTER / chart.width);
   const isGraceOnlyNamed = view.grace_ms > 0 && chart.bars.some((bar) => bar.close === bar.graceStart);
   return h('div', { class: 'window-chart' },
-    h('h3', { 'data-place': `topic:${topic} task:${subtopology}_${partition} ${instance.actor?.place ?? ''}` }, instance.actor ? flag(instance) : topic, ' ',
-      h('small', { 'data-place': isGraceOnlyNamed && 'mark:grace' }, facts)),
+    h('h3', { 'data-place': `topic:${topic} task:${subtopology}_${partition} ${instance.actor?.place ?? ''}` }, instance.actor ? flag(instance) : verbatim(topic ?? ''), ' ',
+      h('small', { 'data-place': isGraceOnlyNamed && 'mark:grace' }, withName(facts, onlyKey))),
     arrivals.length > 0 ? plot(chart, room - wrappedLines * TITLE_LINE) : h('p', { class: 'scene-empty' }, t('windows-empty')));
 }
 

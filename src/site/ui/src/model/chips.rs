@@ -15,7 +15,7 @@ pub fn chip(index: usize, actor: &Actor) -> String {
     let shape = if actor.role == ActorRole::Producer { "" } else { " is-consumer" };
     let (hue, letter, name) = (hue(index), actor.letter(), &actor.name);
     format!(
-        "<span class=\"actor {hue}{shape}\"><i aria-hidden=\"true\" data-letter=\"{letter}\"></i><span>{name}</span></span>"
+        "<span class=\"actor {hue}{shape}\" translate=\"no\"><i aria-hidden=\"true\" data-letter=\"{letter}\"></i><span>{name}</span></span>"
     )
 }
 

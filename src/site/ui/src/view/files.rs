@@ -78,7 +78,7 @@ fn directory(listing: &DirectoryListing, is_busy: bool, dispatch: &Callback<File
             },
             Some(size) => html! {
                 <li>
-                    <span class="files-name">{ name }</span>
+                    <span translate="no" class="files-name">{ name }</span>
                     <span class="muted">{ strings::size(*size) }</span>
                     <Button label={msg!(files_download_name, name)} glyph={Glyph::Download} text={msg!(files_download)}
                         on={on(FileAction::Download, path)} />

@@ -104,7 +104,7 @@ pub fn shortcut_bar() -> Html {
     html! {
         <aside class="page-keys" aria-label={strings::PAGE}>
             <p role="status">{ strings::SHORTCUT_MODE }</p>
-            { for strings::SHORTCUT_BAR.iter().map(|(key, description)| html! { <span><kbd>{ *key }</kbd>{ *description }</span> }) }
+            { for strings::SHORTCUT_BAR.iter().map(|(key, description)| html! { <span><kbd translate="no">{ *key }</kbd>{ *description }</span> }) }
         </aside>
     }
 }

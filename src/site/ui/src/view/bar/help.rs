@@ -10,7 +10,7 @@ pub fn help(commands: &Shared<Vec<CommandName>>) -> Html {
     let keys = |keys: &'static [(&'static str, &'static str)]| {
         html! {
             <dl class="keys">
-                { for keys.iter().map(|(key, description)| html! { <div><dt><kbd>{ *key }</kbd></dt><dd>{ *description }</dd></div> }) }
+                { for keys.iter().map(|(key, description)| html! { <div><dt><kbd translate="no">{ *key }</kbd></dt><dd>{ *description }</dd></div> }) }
             </dl>
         }
     };
@@ -25,7 +25,7 @@ pub fn help(commands: &Shared<Vec<CommandName>>) -> Html {
             { keys(strings::TERMINAL_KEYS) }
             <h3>{ strings::TOOLS }</h3>
             <p class="muted">{ strings::TOOLS_ABOUT }</p>
-            <ul class="tools">{ for commands.iter().filter(|command| command.has_manual).map(|command| html! {
+            <ul translate="no" class="tools">{ for commands.iter().filter(|command| command.has_manual).map(|command| html! {
                 <li><a href={Route::tool(&command.name)}>{ &command.name }</a></li>
             }) }</ul>
             <h3>{ strings::LEGEND }</h3>

@@ -25,7 +25,7 @@ pub fn tool_page(page: &Shared<ManualPage>) -> Html {
             <pre tabindex="0"><code>{ page.synopsis.join("\n") }</code></pre>
             { for page.sections.iter().map(section) }
             <h3>{ strings::SEE_ALSO }</h3>
-            <ul class="tools">{ for page.see.iter().map(|name| html! { <li><a href={Route::tool(name)}>{ name }</a></li> }) }</ul>
+            <ul translate="no" class="tools">{ for page.see.iter().map(|name| html! { <li><a href={Route::tool(name)}>{ name }</a></li> }) }</ul>
         </Dialog>
     }
 }

@@ -83,5 +83,5 @@ fn application(row: &ApplicationRow) -> Html {
         ApplicationStatus::Down => ("is-unwell", msg!(incident_down)),
         _ => ("is-well", ""),
     };
-    html! { <li {class}><b>{ &row.name }</b><small>{ &row.team }if !status.is_empty() { { " · " }<em>{ status }</em> }</small></li> }
+    html! { <li {class}><b translate="no">{ &row.name }</b><small>{ &row.team }if !status.is_empty() { { " · " }<em>{ status }</em> }</small></li> }
 }

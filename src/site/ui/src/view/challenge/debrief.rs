@@ -89,7 +89,7 @@ fn evidence(evidence: &Evidence) -> Html {
     html! {
         <li>
             <p class="prose">{ with_code(&evidence.text) }</p>
-            <pre><span>{ "$ " }{ &evidence.command }</span>{ for evidence.lines.iter().map(line) }</pre>
+            <pre translate="no"><span>{ "$ " }{ &evidence.command }</span>{ for evidence.lines.iter().map(line) }</pre>
         </li>
     }
 }

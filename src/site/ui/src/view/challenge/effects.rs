@@ -6,7 +6,7 @@ use crate::{
     messages::msg,
     model::order::distinct,
     protocol::{ActionRow, Debrief, HarmRow, Panel},
-    view::lesson::with_code,
+    view::{kit::with_names, lesson::with_code},
 };
 use yew::prelude::*;
 
@@ -34,7 +34,7 @@ pub(super) fn effects(debrief: &Debrief) -> Html {
     let row = |(index, action): (usize, &ActionRow)| {
         let harm = harm_after(debrief, index).map(|harm| {
             let to = msg!(debrief_harm_to, name = &harm.application, team = &harm.team);
-            html! { <p class="action-harm"><b>{ to }</b>{ " " }{ &harm.text }</p> }
+            html! { <p class="action-harm"><b>{ with_names(&to, &[&harm.application]) }</b>{ " " }{ &harm.text }</p> }
         });
         let lines = action.lines.iter().filter(|line| !line.is_empty());
         let lines = html! { <>{ for lines.map(|line| html! { <p class="prose">{ with_code(line) }</p> }) }</> };
@@ -75,7 +75,7 @@ fn chart(debrief: &Debrief, panel: &Panel) -> Html {
             let style = format!("{}; --for: {}", at(harm.from_us), position(harm.until_us) - position(harm.from_us));
             html! { <i ~style={style} title={harm.text.clone()} /> }
         });
-        html! { <><p><b>{ *name }</b></p><div class="harm-lane">{ for periods }</div></> }
+        html! { <><p><b translate="no">{ *name }</b></p><div class="harm-lane">{ for periods }</div></> }
     };
     let others = dashboard.applications.len().saturating_sub(harmed.len());
     let peak = amount(panel, panel.values.iter().max().copied().unwrap_or(0));

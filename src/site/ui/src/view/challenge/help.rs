@@ -58,7 +58,7 @@ pub(super) fn panel(state: &State, variant: &ChallengeVariant, dispatch: &Callba
 fn solution(state: &State, variant: &ChallengeVariant) -> Html {
     let copyable = |text: &str| html! { <li><code>{ text }</code><CopyButton text={text.to_owned()} label={msg!(lesson_copy)} /></li> };
     let files = state.code_files().iter().filter(|file| file.solution != file.starter).map(|file| {
-        html! { <details data-file={file.name.clone()}><summary>{ &file.name }</summary><ul class="challenge-files">{ copyable(&file.solution) }</ul></details> }
+        html! { <details data-file={file.name.clone()}><summary translate="no">{ &file.name }</summary><ul class="challenge-files">{ copyable(&file.solution) }</ul></details> }
     });
     html! {
         <div id={SOLUTION} tabindex="-1">

@@ -9,7 +9,7 @@ use crate::{
         incident::{IncidentAction, PICKER, PICKER_BUTTON},
     },
     text::units::capitalized,
-    view::kit::{Button, Glyph},
+    view::kit::{Button, Glyph, verbatim},
 };
 use ottla_prose::FAULT_KINDS;
 use yew::prelude::*;
@@ -40,7 +40,7 @@ pub(super) fn summary(state: &State, dispatch: &Callback<Action>) -> Html {
         () if is_unstated => (msg!(incident_unstated).to_owned(), "is-bad"),
         () => (msg!(incident_attempts, left), ""),
     };
-    let field = |id: Option<&'static str>, name: &'static str, value: Option<String>| {
+    let field = |id: Option<&'static str>, name: &'static str, value: Option<Html>| {
         html! {
             <button type="button" {id} disabled={is_closed} aria-expanded={incident.is_picking.to_string()}
                 onclick={on(dispatch, IncidentAction::Pick(!incident.is_picking))}>
@@ -52,29 +52,29 @@ pub(super) fn summary(state: &State, dispatch: &Callback<Action>) -> Html {
     html! {
         <section class="brief-statement" aria-label={msg!(incident_state)}>
             <h3>{ msg!(incident_state) }<small {class} role="status">{ remark }</small></h3>
-            { field(Some(PICKER_BUTTON), msg!(incident_component), incident.component.as_deref().map(component_label)) }
-            { field(None, msg!(incident_fault), incident.fault.as_ref().map(|kind| msg!(incident_fault_kind, kind))) }
+            { field(Some(PICKER_BUTTON), msg!(incident_component), incident.component.as_deref().map(|name| verbatim(&component_label(name)))) }
+            { field(None, msg!(incident_fault), incident.fault.as_ref().map(|kind| msg!(incident_fault_kind, kind).into())) }
         </section>
     }
 }
 
 pub(super) fn picker(state: &State, dispatch: &Callback<Action>) -> Html {
     let (incident, components) = (&state.challenge.incident, state.offered_components());
-    let option = |name: &'static str, label: String, checked: bool, action: IncidentAction| {
+    let option = |name: &'static str, label: Html, checked: bool, action: IncidentAction| {
         html! { <label><input type="radio" {name} {checked} onchange={on(dispatch, action)} />{ label }</label> }
     };
     let component_column = |title: &'static str, prefixes: &[&str]| {
         let matching = components.iter().filter(|name| prefixes.iter().any(|prefix| name.starts_with(prefix)));
         let options = matching.map(|name| {
             let is_checked = incident.component.as_ref() == Some(name);
-            option("component", component_label(name), is_checked, IncidentAction::Component(name.clone()))
+            option("component", verbatim(&component_label(name)), is_checked, IncidentAction::Component(name.clone()))
         });
         html! { <div role="group" aria-label={title}><h3>{ title }</h3>{ for options }</div> }
     };
     let fault_column = |title: &'static str, kinds: &[&str]| {
         let options = kinds.iter().map(|&kind| {
             let is_checked = incident.fault.as_deref() == Some(kind);
-            option("fault", msg!(incident_fault_kind, kind), is_checked, IncidentAction::Fault(kind.to_owned()))
+            option("fault", msg!(incident_fault_kind, kind).into(), is_checked, IncidentAction::Fault(kind.to_owned()))
         });
         html! { <div role="group" aria-label={title}><h3>{ title }</h3>{ for options }</div> }
     };

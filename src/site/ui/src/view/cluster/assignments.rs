@@ -89,7 +89,7 @@ fn lane_html(lane: &Lane) -> Html {
     };
     html! {
         <>
-            <span class="lane-name mono">{ &lane.name }</span>
+            <span translate="no" class="lane-name mono">{ &lane.name }</span>
             <div class="lane">{ for lane.bars.iter().map(bar) }</div>
         </>
     }

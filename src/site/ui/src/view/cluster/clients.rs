@@ -7,6 +7,7 @@ use crate::{
     state::action::Action,
     text::{self, cluster as strings, plot::NO_VALUE},
     view::kit::use_dispatch,
+    view::kit::with_names,
 };
 use ottla_view::{ClientCard, LAPTOP, LabInput, PositionRow, ProducerHistory};
 use yew::prelude::*;
@@ -58,7 +59,7 @@ pub fn ClientView(props: &ClientViewProps) -> Html {
             <p class="client-about">
                 { strings::records(card.kind, card.records) }
                 if !card.connected_to.is_empty() { <span>{ strings::connected_to(&card.connected_to) }</span> }
-                if let Some(group) = &card.group { <span class="badge">{ strings::in_group(group) }</span> }
+                if let Some(group) = &card.group { <span class="badge">{ with_names(&strings::in_group(group), &[group]) }</span> }
             </p>
             if let Some(producer) = &card.producer { { producer_section(producer) } }
             if let Some(member) = &card.member { <p class="client-about">{ for strings::member(member, props.now_us).into_iter().map(|(text, late)| html! {
@@ -77,7 +78,7 @@ fn positions(card: &ClientCard) -> Html {
         let lag = at.end.zip(at.position).map(|(end, position)| (end - position).max(0));
         html! {
             <tr>
-                <th scope="row">{ format!("{}-{}", at.topic, at.partition) }</th>
+                <th translate="no" scope="row">{ format!("{}-{}", at.topic, at.partition) }</th>
                 <td>{ offset(at.position) }</td><td>{ offset(at.committed) }</td><td>{ offset(at.end) }</td><td>{ offset(lag) }</td>
             </tr>
         }

@@ -52,7 +52,7 @@ pub fn GroupView(props: &GroupViewProps) -> Html {
     html! {
         <article key={group.id.clone()} class="card group" aria-label={strings::group(&group.id)}>
             <header class="card-head">
-                <h4>{ &group.id }</h4>
+                <h4 translate="no">{ &group.id }</h4>
                 <span class="badge">{ &group.state }</span>
             </header>
             <p class="group-about">{ strings::group_summary(group, &text::node_name(group.coordinator)) }</p>
@@ -61,7 +61,7 @@ pub fn GroupView(props: &GroupViewProps) -> Html {
             } else {
                 <ul class="members">
                     { for group.members.iter().map(|member| html! {
-                        <li><span>{ &member.client }</span><span class="mono muted">{ strings::assigned(member) }</span></li>
+                        <li translate="no"><span>{ &member.client }</span><span class="mono muted">{ strings::assigned(member) }</span></li>
                     }) }
                 </ul>
             }
@@ -70,7 +70,7 @@ pub fn GroupView(props: &GroupViewProps) -> Html {
                     { for group.shared.iter().map(share_partition_view) }
                 </ul>
             }
-            <ul class="committed mono">
+            <ul translate="no" class="committed mono">
                 { for committed.map(|(topic, partition, offset)| html! {
                     <li>{ strings::committed(topic, *partition, *offset, lag(&props.high_watermarks, topic, *partition, *offset)) }</li>
                 }) }

@@ -27,7 +27,7 @@ pub fn order_ledger_view(ledger: &Shared<Option<OrderLedgerCard>>) -> Html {
                         }
                         if ledger.ignored > 0 { <span class="badge">{ strings::ignored(ledger) }</span> }
                     </p>
-                    <ol class="book-entries mono" tabindex="0" aria-label={strings::CAPTION}>
+                    <ol translate="no" class="book-entries mono" tabindex="0" aria-label={strings::CAPTION}>
                         { for ledger.entries.iter().rev().map(entry_html) }
                     </ol>
                 }

@@ -32,7 +32,7 @@ fn index_html(index: &IndexRow) -> Html {
                     <span class="badge is-bad">{ Glyph::Warn }{ strings::duplicate_documents(index) }</span>
                 }
             </p>
-            <ol class="book-entries mono" tabindex="0" aria-label={strings::index(index)}>
+            <ol translate="no" class="book-entries mono" tabindex="0" aria-label={strings::index(index)}>
                 { for index.newest.iter().map(document_html) }
             </ol>
         </section>

@@ -28,7 +28,7 @@ pub fn StripView(props: &ReplicaProps) -> Html {
     html! {
         <li class={classes!("strip", role_class(replica))}>
             <div class="strip-head">
-                <span class="strip-name" title={name.clone()}>{ &name }</span>
+                <span translate="no" class="strip-name" title={name.clone()}>{ &name }</span>
                 { role(replica) }
                 <span class="strip-epoch" title={strings::LEADER_EPOCH}>{ strings::epoch(replica.leader_epoch) }</span>
             </div>
@@ -105,7 +105,7 @@ fn cell_html(cell: &Cell) -> Html {
     html! {
         <span class={classes!("cell", cell.class, (!cell.committed).then_some("is-open"),
             cell.tombstone.then_some("is-tombstone"), cell.outcome.map(outcome_class), cell.divergent.then_some("is-divergent"))} title={cell.description.clone()}>
-            <b>{ &cell.label }</b><small>{ cell.offset }</small>
+            <b translate="no">{ &cell.label }</b><small>{ cell.offset }</small>
         </span>
     }
 }
@@ -158,7 +158,7 @@ pub fn RowView(props: &ReplicaProps) -> Html {
     html! {
         <li class={classes!("log-row", role_class(replica))} aria-label={strings::replica(replica)}>
             { mark }
-            <span class="log-row-name">{ format!("{}-{}", replica.topic, replica.partition) }</span>
+            <span translate="no" class="log-row-name">{ format!("{}-{}", replica.topic, replica.partition) }</span>
             <span class="log-row-offsets mono">{ strings::offsets_short(replica) }</span>
         </li>
     }
@@ -170,7 +170,7 @@ pub fn count_view(count: &TopicCount) -> Html {
     html! {
         <li class={classes!("log-row", (out_of_sync > 0).then_some("is-behind"))}>
             { if out_of_sync > 0 { Glyph::BrokenLink } else { Glyph::Link } }
-            <span class="log-row-name">{ &count.topic }</span>
+            <span translate="no" class="log-row-name">{ &count.topic }</span>
             <span class="log-row-offsets">{ strings::topic_summary(count) }</span>
         </li>
     }

@@ -32,7 +32,7 @@ fn table_html(table: &Table) -> Html {
             _ if cell.chars().count() <= SHORT_CHARS => html! { <td class="is-short">{ cell }</td> },
             _ => html! { <td>{ cell }</td> },
         });
-        html! { <tr>{ for cells }</tr> }
+        html! { <tr translate="no">{ for cells }</tr> }
     };
     html! {
         <table>

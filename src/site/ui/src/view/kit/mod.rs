@@ -10,6 +10,7 @@ mod menu;
 mod paused;
 pub(super) mod plot;
 mod span;
+mod verbatim;
 
 pub(super) use self::manual::with_manual_links;
 pub use self::{
@@ -22,6 +23,7 @@ pub use self::{
     paused::paused_hint,
     plot::Plot,
     span::{DEFAULT_SPAN_MS, span_select},
+    verbatim::{verbatim, with_names},
 };
 use crate::state::action::Action;
 use yew::prelude::*;

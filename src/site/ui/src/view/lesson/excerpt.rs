@@ -25,7 +25,7 @@ fn excerpt(code: &str) -> Html {
     html! {
         <div class="excerpt">
             <CopyButton text={code.to_owned()} label={msg!(excerpt_copy)} short_label={msg!(command_copy)} class="command-copy" />
-            <pre tabindex="0" role="group" aria-label={msg!(excerpt_label)}><code>{ code }</code></pre>
+            <pre translate="no" tabindex="0" role="group" aria-label={msg!(excerpt_label)}><code>{ code }</code></pre>
         </div>
     }
 }

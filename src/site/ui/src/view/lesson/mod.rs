@@ -130,7 +130,13 @@ pub fn dismiss_definition(event: KeyboardEvent) {
 
 /// HTML from our own Markdown renderer, which escapes any HTML in a lesson.
 pub fn trusted_html(html: &str) -> Html {
-    Html::from_html_unchecked(AttrValue::from(wrap_long_code(html)))
+    // Yew removes raw HTML by counting its top-level nodes, and a browser's translator changes their number.
+    let tag = if is_block(html) { "div" } else { "span" };
+    Html::from_html_unchecked(format!("<{tag} class=\"rendered\">{}</{tag}>", wrap_long_code(html)).into())
+}
+
+fn is_block(html: &str) -> bool {
+    ["<p", "<ul", "<ol", "<h", "<table", "<blockquote"].iter().any(|tag| html.contains(tag))
 }
 
 /// Plain text with the actors' chips, and with the parts between backticks as code.

@@ -78,7 +78,7 @@ pub fn RunCommand(props: &RunCommandProps) -> Html {
     };
     html! {
         <div class="command" ~style={box_style(&props.command)} data-terminal={props.terminal.to_string()}>
-            <pre tabindex="0" role="group" aria-label={strings::COMMAND}><code>{ highlighted(&props.command) }</code></pre>
+            <pre translate="no" tabindex="0" role="group" aria-label={strings::COMMAND}><code>{ highlighted(&props.command) }</code></pre>
             { older_spelling(&props.command) }
             <div class="command-foot">
                 <button type="button" class="command-run" onclick={run} aria-label={strings::run(&props.command, props.terminal)}>

@@ -14,6 +14,7 @@ use crate::{
         tile::Tile,
     },
     state::Inspected,
+    view::kit::with_names,
 };
 use ottla_prose::{Actor, ActorRole, Coloring, Term};
 use ottla_view::{ActorCard, ClientCard, RecordCell};
@@ -193,7 +194,7 @@ pub fn card(cx: &SceneContext<'_>, actor_view: ActorView<'_>, topic: &str, cards
                 { sent_summary(cx, actor_view, is_waiting) }{ for client.map(|client| rejection(cx, client)) }
                 { for cx.rejected_producers(topic).filter(|ended| Some(ended.pid) == pid).map(|ended| last_rejection(cx, ended)) }
             } else if let Some(to) = output_topic(cx, topic) {
-                <span class="actor-line">{ crate::text::units::capitalized(&msg!(diagram_processor, from = topic, to)) }</span>
+                <span class="actor-line">{ with_names(&crate::text::units::capitalized(&msg!(diagram_processor, from = topic, to)), &[topic, to]) }</span>
                 if lacks_commit(cx, actor_view) { <b class="actor-line">{ msg!(actor_no_commit) }</b> }
             } else {
                 { received_summary(cx, actor_view, client.map(|client| (client, topic)), area) }
@@ -219,11 +220,11 @@ fn output_topic<'a>(cx: &SceneContext<'a>, topic: &str) -> Option<&'a str> {
 }
 
 /// The role of an actor that has not used the topic, or the topic that it uses instead.
-fn inactive_label(actor_view: ActorView<'_>, has_run: bool) -> String {
+fn inactive_label(actor_view: ActorView<'_>, has_run: bool) -> Html {
     match actor_view.card.topics.first().filter(|_| has_run) {
-        Some(topic) => msg!(actor_other_topic, topic),
-        None if actor_view.actor.role == ActorRole::Producer => msg!(actor_producer).to_owned(),
-        None => msg!(actor_consumer).to_owned(),
+        Some(topic) => with_names(&msg!(actor_other_topic, topic), &[topic]),
+        None if actor_view.actor.role == ActorRole::Producer => msg!(actor_producer).into(),
+        None => msg!(actor_consumer).into(),
     }
 }
 
@@ -303,7 +304,7 @@ fn newest_records(cx: &SceneContext<'_>, records: &[RecordCell], total: u64, are
     let shown = tails.find(|tail| rows(tail) <= 1 + usize::from(area.has_two_rows)).unwrap_or_default();
     let is_complete = shown.len() as u64 >= total;
     html! {
-        <span class={classes!("received", area.has_two_rows.then_some("is-wrapped"))}>
+        <span translate="no" class={classes!("received", area.has_two_rows.then_some("is-wrapped"))}>
             if !is_complete && !shown.is_empty() { <span>{ "\u{2026}" }</span> }
             { for shown.iter().map(|record| html! { <span class={color(cx, record)}>{ text(record) }</span> }) }
         </span>

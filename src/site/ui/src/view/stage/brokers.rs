@@ -115,7 +115,7 @@ fn topic(cx: &SceneContext<'_>, (column, name): (usize, &str), slots: usize) -> 
             <section class={classes!("topic-frame", topic.is_none().then_some("is-goal"))} data-place={format!("topic:{name}")}
                 aria-label={topic.map(|_| msg!(diagram_topic, topic = name))} ~style={format!("grid-area: 1 / {} / -1", column + 2)}>
                 if topic.is_none() { <span class="goal-badge">{ msg!(actor_goal) }</span> }
-                <span>{ msg!(brokers_topic) }{ " " }<b>{ name }</b></span>
+                <span>{ msg!(brokers_topic) }{ " " }<b translate="no">{ name }</b></span>
                 <small>{ replicas }</small>
             </section>
             { for cx.snapshot.brokers.iter().enumerate().map(row) }

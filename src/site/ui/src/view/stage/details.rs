@@ -9,7 +9,7 @@ use crate::{
     text::stage as strings,
     view::{
         cluster::{BrokerView, ClientView, ControllerView, GroupView, LedgerView, high_watermarks},
-        kit::{Button, Glyph, use_dispatch},
+        kit::{Button, Glyph, use_dispatch, verbatim, with_names},
         why::{answer, question, why_subject_button},
     },
 };
@@ -58,9 +58,14 @@ pub fn Details(props: &DetailsProps) -> Html {
         Inspected::Program(pid) => program(*pid).unwrap_or_else(|| strings::details(&props.subject)),
         subject => strings::details(subject),
     };
+    let name = match &props.subject {
+        Inspected::Lane(lane) | Inspected::Record(lane, _) => lane.as_str(),
+        Inspected::Program(_) => title.as_str(),
+        _ => "",
+    };
     html! {
         <aside class="details" aria-label={title.clone()}>
-            <header><h3>{ title }</h3>
+            <header><h3>{ with_names(&title, &[name]) }</h3>
                 <Button label={msg!(details_close)} glyph={Glyph::Close} on={dispatch.reform(|_| Action::Inspect(None))} />
             </header>
             <div class="details-scroll" tabindex="0" role="group" aria-label={msg!(details)}>{ why_subject_button(&dispatch, &props.snapshot, &props.subject) }{ props.content.clone().unwrap_or_else(|| content(props, &cx)) }</div>
@@ -160,7 +165,7 @@ fn record_details(cx: &SceneContext<'_>, lane: &str, offset: i64) -> Option<Html
         (msg!(details_key), html! { <code>{ found.key.as_deref().unwrap_or(msg!(details_null)) }</code> }),
         (
             msg!(details_partition_and_offset),
-            html! { msg!(details_location, topic, partition = row.partition, offset) },
+            with_names(&msg!(details_location, topic, partition = row.partition, offset), &[topic]),
         ),
         (msg!(details_replicas), node_icons(cx, row.replicas.iter().copied().filter(same), row.leader)),
         (
@@ -171,7 +176,7 @@ fn record_details(cx: &SceneContext<'_>, lane: &str, offset: i64) -> Option<Html
         (msg!(details_leader_epoch), html! { found.leader_epoch }),
         (msg!(details_timestamp), html! { strings::time(found.timestamp_ms) }),
     ];
-    rows.extend(producer.map(|name| (msg!(details_producer), html! { name })));
+    rows.extend(producer.map(|name| (msg!(details_producer), verbatim(&name))));
     if !diverged.is_empty() {
         rows.insert(5, (msg!(details_diverged), node_icons(cx, diverged.into_iter(), None)));
     }

@@ -18,6 +18,7 @@ use crate::{
     },
     state::Inspected,
     text::{events, stage as strings},
+    view::kit::{verbatim, with_names},
 };
 use ottla_prose::Term;
 use ottla_view::{ClientCard, GroupRow, TopicRow};
@@ -74,26 +75,26 @@ fn chart(cx: &SceneContext<'_>, group: &GroupRow, topic: &TopicRow) -> Html {
         let place = format!("{}{}", program_places("reader", client), if idle { " mark:idle" } else { "" });
         html! {
             <button type="button" key={client.pid} class={classes!("member", (idle && !cx.hides("mark:idle")).then_some("is-idle"))} data-pid={client.pid.to_string()} data-place={place} onclick={inspect(cx, Inspected::Program(client.pid))}>
-                if let Some(actor_view) = cx.actor_of(client.pid) { { actor_view.chip() } } else { { flag(cx, client) }{ client_name(client) } }
+                if let Some(actor_view) = cx.actor_of(client.pid) { { actor_view.chip() } } else { { flag(cx, client) }{ verbatim(&client_name(client)) } }
                 if idle && !cx.hides("mark:idle") { <span class="muted">{ " " }{ msg!(diagram_idle) }</span> }
             </button>
         }
     };
     let ended = |pid: &u32| {
         if let Some(actor_view) = cx.actor_of(*pid) {
-            return html! { <span key={*pid} class="member is-gone">{ msg!(diagram_member_left, name = actor_view.actor.name) }</span> };
+            return html! { <span key={*pid} class="member is-gone">{ with_names(&msg!(diagram_member_left, name = actor_view.actor.name), &[&actor_view.actor.name]) }</span> };
         }
         let card = cx.snapshot.ended.iter().find(|ended| ended.pid == *pid);
         let name = card.map_or_else(
             || msg!(diagram_unknown_consumer).to_owned(),
             |ended| strings::program(&ended.command, ended.terminal),
         );
-        html! { <span key={*pid} class="member is-gone"><span class="flag">{ letter(cx, *pid).0 }</span>{ msg!(diagram_member_left, name) }</span> }
+        html! { <span key={*pid} class="member is-gone"><span translate="no" class="flag">{ letter(cx, *pid).0 }</span>{ with_names(&msg!(diagram_member_left, name), &[&name]) }</span> }
     };
     html! {
         <section key={group.id.clone()} class="squad history" data-place={format!("group:{}", group.id)} aria-label={msg!(diagram_group, group = group.id)}>
-            <header><h3>{ msg!(diagram_group, group = group.id) }</h3>
-                if cx.is_staged() && cx.topics().len() > 1 { <span>{ msg!(diagram_topic, topic = topic.name) }</span> }
+            <header><h3>{ with_names(&msg!(diagram_group, group = group.id), &[&group.id]) }</h3>
+                if cx.is_staged() && cx.topics().len() > 1 { <span>{ with_names(&msg!(diagram_topic, topic = topic.name), &[&topic.name]) }</span> }
                 { for members.iter().map(member) }
                 { for former_members.filter(is_recent).filter(is_newest).map(ended) }
                 if let Some(reason) = removal { <span class="waits">{ reason }</span> }
@@ -183,7 +184,7 @@ pub fn compact_topic(cx: &SceneContext<'_>, topic: &TopicRow) -> Html {
     };
     html! {
         <section class="topic show-slim" data-place={format!("topic:{}", topic.name)} aria-label={msg!(diagram_topic, topic = topic.name)}>
-            <h3>{ &topic.name }</h3><div class="slims">{ for topic.partitions.iter().map(partition) }</div>
+            <h3 translate="no">{ &topic.name }</h3><div class="slims">{ for topic.partitions.iter().map(partition) }</div>
         </section>
     }
 }

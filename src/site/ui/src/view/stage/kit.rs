@@ -142,12 +142,12 @@ pub fn record_tile(cx: &SceneContext<'_>, lane: &str, record: &RecordCell, style
     html! {
         <button type="button" class={classes!("record", color(cx, record), class, is_field.then_some("is-field"), is_hidden.then_some("is-covered"))} data-place={place}
             data-record={record.offset.to_string()} title={record.value.clone().unwrap_or_else(|| msg!(details_null).to_owned())} onclick={on}>
-            <span class="record-text">
+            <span translate="no" class="record-text">
                 if let Some(heading) = heading { <i>{ heading }</i> }
                 <b>{ text }</b>
             </span>
             if !status.is_empty() {
-                <em>if let Some((letter, hue)) = consumer.map(|pid| letter(cx, pid)) { <span class={classes!("flag", "is-small", hue)}>{ letter }</span>{ " " } }{ status }</em>
+                <em>if let Some((letter, hue)) = consumer.map(|pid| letter(cx, pid)) { <span translate="no" class={classes!("flag", "is-small", hue)}>{ letter }</span>{ " " } }{ status }</em>
             }
         </button>
     }
@@ -157,7 +157,7 @@ pub fn record_tile(cx: &SceneContext<'_>, lane: &str, record: &RecordCell, style
 pub fn flag(cx: &SceneContext<'_>, client: &ClientCard) -> Html {
     let (letter, hue) = letter(cx, client.pid);
     let name = cx.actor_of(client.pid).map_or_else(|| client_name(client), |actor_view| actor_view.actor.name.clone());
-    html! { <span class={classes!("flag", hue)} data-reader={client.pid.to_string()} title={msg!(diagram_position_of, name)}>{ letter }</span> }
+    html! { <span translate="no" class={classes!("flag", hue)} data-reader={client.pid.to_string()} title={msg!(diagram_position_of, name)}>{ letter }</span> }
 }
 
 /// A client's display name: its `group.instance.id` if it has one, or else its terminal or command. A real client of

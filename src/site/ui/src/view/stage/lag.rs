@@ -13,6 +13,7 @@ use crate::{
         stage::abbreviate,
     },
     state::Inspected,
+    view::kit::with_names,
 };
 use ottla_prose::{Mark, Term};
 use ottla_view::{OffsetHistory, OffsetsAt, PartitionRow, Series, TopicRow};
@@ -86,8 +87,8 @@ pub fn draw(cx: &SceneContext<'_>) -> Html {
             <div class="part" key={topic.name.clone()}>
                 { producers(cx, &topic.name, |_| true) }
                 <section class="topic show-lag" data-place={format!("topic:{}", topic.name)} aria-label={msg!(diagram_topic, topic = topic.name)}>
-                    <header class="lag-head"><h3>{ &topic.name }</h3>
-                        <strong>{ group.map_or_else(|| msg!(diagram_no_group).to_owned(), |group| msg!(diagram_group_lag, group = group.id, count = abbreviate(u64::try_from(total).unwrap_or(0)))) }</strong>
+                    <header class="lag-head"><h3 translate="no">{ &topic.name }</h3>
+                        <strong>{ group.map_or_else(|| msg!(diagram_no_group).into(), |group| with_names(&msg!(diagram_group_lag, group = group.id, count = abbreviate(u64::try_from(total).unwrap_or(0))), &[&group.id])) }</strong>
                     </header>
                     { for topic.partitions.iter().map(|partition| row(cx, &topic.name, partition, history_of(partition.partition), scale)) }
                 </section>

@@ -21,6 +21,7 @@ use crate::{
     },
     state::Inspected,
     text::{self, events::duration, stage as strings},
+    view::kit::verbatim,
 };
 use ottla_prose::{Coloring, Mark, Term};
 use ottla_view::{PartitionRow, RecordCell, ReplicaStrip, TopicRow, TransactionOutcome};
@@ -352,7 +353,7 @@ pub fn topic_with_clients(cx: &SceneContext<'_>, topic: &TopicRow, class: &'stat
 pub fn topic_title(topic: &TopicRow) -> Html {
     // During a reassignment a partition has more replicas than the topic's replication factor.
     let factor = topic.partitions.iter().map(|row| row.replicas.len()).min().unwrap_or(0);
-    html! { <>{ &topic.name }<small>{ msg!(diagram_topic_about, count = topic.partitions.len(), factor) }</small></> }
+    html! { <>{ verbatim(&topic.name) }<small>{ msg!(diagram_topic_about, count = topic.partitions.len(), factor) }</small></> }
 }
 
 /// A topic's name and its number of records.
@@ -360,7 +361,7 @@ fn plain_title(cx: &SceneContext<'_>, topic: &TopicRow) -> Html {
     let logs = topic.partitions.iter().filter_map(|row| cx.leader(&topic.name, row));
     let count: u64 = logs.map(|log| log.earlier_records + log.cells.len() as u64).sum();
     let has_count = cx.scene.show != ottla_prose::Show::Copies;
-    html! { <>{ &topic.name }<small>if has_count { { msg!(diagram_topic_records, count, shown = abbreviate(count)) } } else { { msg!(diagram_topic_word) } }</small></> }
+    html! { <>{ verbatim(&topic.name) }<small>if has_count { { msg!(diagram_topic_records, count, shown = abbreviate(count)) } } else { { msg!(diagram_topic_word) } }</small></> }
 }
 
 /// The dashed outline of a topic that is the step's goal and does not exist yet.
@@ -368,7 +369,7 @@ pub fn goal_topic(cx: &SceneContext<'_>) -> Option<Html> {
     let name = cx.staging.outline.as_ref()?.as_str().strip_prefix("topic:")?;
     cx.snapshot.topics.iter().all(|topic| topic.name != name).then(|| html! {
         <div key={name} class="topic is-goal" data-place={format!("topic:{name}")}>
-            <h3><span class="goal-badge">{ msg!(actor_goal) }</span>{ name }<small>{ msg!(brokers_not_created) }</small></h3>
+            <h3><span class="goal-badge">{ msg!(actor_goal) }</span>{ verbatim(name) }<small>{ msg!(brokers_not_created) }</small></h3>
         </div>
     })
 }

@@ -22,7 +22,7 @@ pub fn row(cx: &SceneContext<'_>, topic: &TopicRow) -> Html {
         records.filter_map(|record| Some((record.key.clone()?, record))).collect();
     let entry = |(name, record): (&String, &&RecordCell)| {
         let place = Place::parse(&format!("latest:{}/{name}", topic.name)).ok().map(String::from);
-        html! { <li class={color(cx, record)} data-place={place}>{ key_label(name) }<b>{ label(record.value.as_deref().unwrap_or("\u{2205}")) }</b></li> }
+        html! { <li translate="no" class={color(cx, record)} data-place={place}>{ key_label(name) }<b>{ label(record.value.as_deref().unwrap_or("\u{2205}")) }</b></li> }
     };
     html! {
         <div class="latest">

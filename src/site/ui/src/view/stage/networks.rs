@@ -5,7 +5,11 @@ use super::{
     kit::{inspect, node_icon},
     lanes,
 };
-use crate::{messages::msg, state::Inspected};
+use crate::{
+    messages::msg,
+    state::Inspected,
+    view::kit::{verbatim, with_names},
+};
 use ottla_view::{AddressRow, AddressStatus, ClientRoute, ContainerCard, ListenerRow, NetworkView};
 use yew::prelude::*;
 
@@ -42,8 +46,8 @@ fn client(cx: &SceneContext<'_>, view: &NetworkView, route: &ClientRoute) -> Htm
     let address = |row| address(cx, view, route, row);
     html! {
         <div key={route.pid} class="network-card">
-            <h4 data-endpoint={network.to_owned()}>{ ottla_prose::tool(&route.command) }
-                if let Some(name) = &route.container { { " " }<small>{ msg!(diagram_network_in_container, name) }</small> }
+            <h4 data-endpoint={network.to_owned()}>{ verbatim(ottla_prose::tool(&route.command)) }
+                if let Some(name) = &route.container { { " " }<small>{ with_names(&msg!(diagram_network_in_container, name), &[name]) }</small> }
                 if cx.snapshot.ended.iter().any(|ended| ended.pid == route.pid) { { " " }<small>{ msg!(diagram_network_exited) }</small> }
             </h4>
             <ol class="route">
@@ -97,7 +101,7 @@ fn container(cx: &SceneContext<'_>, card: &ContainerCard) -> Html {
     let row = |listener: &ListenerRow| {
         html! {
             <tr key={listener.name.clone()} data-endpoint={endpoint(card, listener)}>
-                <th scope="row">{ &listener.name }</th>
+                <th translate="no" scope="row">{ &listener.name }</th>
                 <td><code>{ &listener.bound }</code></td>
                 <td><code>{ listener.advertised.as_deref().unwrap_or("\u{2013}") }</code></td>
             </tr>
@@ -109,7 +113,7 @@ fn container(cx: &SceneContext<'_>, card: &ContainerCard) -> Html {
         <div key={card.broker} class="network-card">
             <h4 data-endpoint={cx.hides(&place).then(|| endpoints.join(" "))}>
                 <button type="button" class="copy-name" onclick={inspect(cx, Inspected::Node(card.broker))}>
-                    { node_icon(cx, card.broker, "") }<span>{ msg!(diagram_network_container, name = &card.name) }</span>
+                    { node_icon(cx, card.broker, "") }<span>{ with_names(&msg!(diagram_network_container, name = &card.name), &[&card.name]) }</span>
                 </button>
                 <small>{ msg!(diagram_network_published, port = card.published_port.to_string()) }</small>
             </h4>

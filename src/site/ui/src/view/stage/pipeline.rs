@@ -14,6 +14,7 @@ use crate::{
     model::{marks::is_consumer, stage::abbreviate},
     state::Inspected,
     text::stage as strings,
+    view::kit::{verbatim, with_names},
 };
 use ottla_prose::{ActorRole, Mark, Scene, Term};
 use ottla_view::{
@@ -22,7 +23,7 @@ use ottla_view::{
 use yew::prelude::*;
 
 /// An application that consumes a topic and writes elsewhere, as `flow` describes.
-fn processor_card(cx: &SceneContext<'_>, client: &ClientCard, flow: String) -> Html {
+fn processor_card(cx: &SceneContext<'_>, client: &ClientCard, flow: Html) -> Html {
     let state =
         client.producer.as_ref().and_then(|producer| producer.transaction.as_ref()).map(|(_, state)| state.as_str());
     let is_open = state == Some("IN_TRANSACTION");
@@ -30,7 +31,7 @@ fn processor_card(cx: &SceneContext<'_>, client: &ClientCard, flow: String) -> H
     html! {
         <button type="button" key={client.pid} class={classes!("program", "is-reader", "is-between", is_open.then_some("is-open"))} data-pid={client.pid.to_string()}
             data-place={place} onclick={inspect(cx, Inspected::Program(client.pid))}>
-            <strong>{ flag(cx, client) }{ client_name(client) }<span>{ " " }{ flow }</span></strong>
+            <strong>{ flag(cx, client) }{ verbatim(&client_name(client)) }<span>{ " " }{ flow }</span></strong>
             if let Some(state) = state { <span class={is_open.then_some("waits")}>{ strings::transaction(state) }</span> }
             { rejection(cx, client) }
         </button>
@@ -64,9 +65,9 @@ pub fn transactions(cx: &SceneContext<'_>) -> Html {
             <div class="side">
                 { for actors.iter().cloned() }
                 if let Some(client) = program.filter(|client| cx.needs_own_card(client)) {
-                    { processor_card(cx, client, msg!(diagram_processor, from = from.name, to = to.name)) }
+                    { processor_card(cx, client, with_names(&msg!(diagram_processor, from = from.name, to = to.name), &[&from.name, &to.name])) }
                 } else if actors.is_empty() {
-                    <p class="nobody">{ msg!(diagram_no_processor, from = from.name, to = to.name) }</p>
+                    <p class="nobody">{ with_names(&msg!(diagram_no_processor, from = from.name, to = to.name), &[&from.name, &to.name]) }</p>
                 }
             </div>
             { lanes_of(cx, to) }
@@ -182,9 +183,9 @@ fn index(index: &IndexRow) -> Html {
     let shown = index.newest.iter().enumerate().filter(is_first).map(|(_, document)| document).take(MAX_DOCUMENTS);
     let earlier = index.documents.saturating_sub(shown.clone().map(|document| u64::from(document.times.max(1))).sum());
     html! {
-        <div class="documents" key={index.name.clone()}><h4>{ &index.name }{ " " }<small>{ strings::documents(index.documents, index.repeated) }</small></h4>
+        <div class="documents" key={index.name.clone()}><h4>{ verbatim(&index.name) }{ " " }<small>{ strings::documents(index.documents, index.repeated) }</small></h4>
             <ul>{ for shown.map(|document| html! {
-                <li class={(document.times > 1).then_some("is-repeated")} data-place={(document.times > 1).then_some("mark:twice")}><span>{ &document.text }</span>
+                <li class={(document.times > 1).then_some("is-repeated")} data-place={(document.times > 1).then_some("mark:twice")}><span translate="no">{ &document.text }</span>
                     if document.times > 1 { <em>{ format!("{}\u{d7}", document.times) }</em> }
                 </li>
             }) }</ul>
@@ -226,7 +227,7 @@ pub fn external_effects(cx: &SceneContext<'_>) -> Html {
             <div class="part chain" key={topic.name.clone()}>
                 { producers(cx, &topic.name, |client| !is_consumer(client)) }
                 { lanes_of(cx, topic) }
-                <div class="side">{ for consumer_actors(cx, &topic.name) }{ for programs.map(|client| processor_card(cx, client, flow(&topic.name))) }</div>
+                <div class="side">{ for consumer_actors(cx, &topic.name) }{ for programs.map(|client| processor_card(cx, client, with_names(&flow(&topic.name), &[&topic.name]))) }</div>
                 { for ledger }
             </div>
         }

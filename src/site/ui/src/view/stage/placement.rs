@@ -12,6 +12,7 @@ use crate::{
     model::{order::sorted_by, stage::abbreviate},
     state::Inspected,
     text::{self, stage as strings},
+    view::kit::with_names,
 };
 use ottla_prose::{Mark, Term};
 use ottla_view::{BrokerCard, NodeState, PartitionRow, TopicRow};
@@ -52,7 +53,7 @@ fn replica_cell(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow, id: i32)
 fn racks(brokers: &[&BrokerCard]) -> Html {
     let heading = |members: &[&BrokerCard]| match members.first().and_then(|broker| broker.rack.as_ref()) {
         Some(rack) => html! {
-            <th scope="col" class="rack-head" colspan={members.len().to_string()} data-place={format!("rack:{rack}")}>{ msg!(diagram_rack, rack) }</th>
+            <th scope="col" class="rack-head" colspan={members.len().to_string()} data-place={format!("rack:{rack}")}>{ with_names(&msg!(diagram_rack, rack), &[rack]) }</th>
         },
         None => html! { <td colspan={members.len().to_string()}></td> },
     };
@@ -104,7 +105,7 @@ pub fn draw_placement(cx: &SceneContext<'_>) -> Html {
         html! {
             <tr key={lane.clone()} data-place={format!("lane:{lane}")}>
                 <th scope="row"><button type="button" class="lane-name" onclick={inspect(cx, Inspected::Lane(lane.clone()))}>
-                    <strong data-place={(row.partition == 0).then(|| format!("topic:{}", topic.name))}>{ if row.partition == 0 { topic.name.as_str() } else { "" } }</strong>
+                    <strong translate="no" data-place={(row.partition == 0).then(|| format!("topic:{}", topic.name))}>{ if row.partition == 0 { topic.name.as_str() } else { "" } }</strong>
                     <span>{ partition_name(row.partition) }
                         if row.leader.is_none() { <b class="bad" data-place="mark:missing">{ " " }{ msg!(diagram_no_leader) }</b> }
                     </span>

@@ -15,6 +15,7 @@ use crate::{
     },
     state::Inspected,
     text::stage as strings,
+    view::kit::with_names,
 };
 use ottla_prose::ActorRole;
 use ottla_view::{ClientCard, ProducerPartitionRow, ProducerRow, Series, TopicRow};
@@ -53,7 +54,7 @@ fn producer_internals(cx: &SceneContext<'_>, client: &ClientCard, producer: &Pro
     html! {
         <section key={client.pid} class="topic show-writer" data-pid={client.pid.to_string()} data-place={program_places("writer", client)}>
             <header><button type="button" class="lane-name" onclick={inspect(cx, Inspected::Program(client.pid))}>
-                if let Some(actor_view) = cx.actor_of(client.pid) { { actor_view.chip() } } else { <strong>{ msg!(diagram_producer, name = client_name(client)) }</strong> }
+                if let Some(actor_view) = cx.actor_of(client.pid) { { actor_view.chip() } } else { <strong>{ with_names(&msg!(diagram_producer, name = client_name(client)), &[&client_name(client)]) }</strong> }
                 <small>{ format!("{}, linger.ms={}", strings::acks(producer.acks), producer.linger_ms) }</small></button>
                 <span class="told">{ strings::completed(&abbreviate(client.records), Some(producer.acks)) }</span>{ rejection(cx, client) }
             </header>

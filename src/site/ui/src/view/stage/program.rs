@@ -12,6 +12,7 @@ use crate::{
     model::stage::{abbreviate, is_standalone},
     state::Inspected,
     text::{stage as strings, units::list},
+    view::kit::with_names,
 };
 use ottla_prose::{ActorRole, Figure, Mark, Term};
 use ottla_view::{ClientCard, EndedClient, GroupRow, PositionRow};
@@ -53,7 +54,7 @@ pub fn last_rejection(cx: &SceneContext<'_>, client: &EndedClient) -> Html {
 fn exited_card(cx: &SceneContext<'_>, client: &EndedClient) -> Html {
     html! {
         <div key={client.pid} class="program is-ended">
-            <strong>{ msg!(diagram_producer_stopped, name = strings::program(&client.command, client.terminal)) }</strong>
+            <strong>{ with_names(&msg!(diagram_producer_stopped, name = strings::program(&client.command, client.terminal)), &[&strings::program(&client.command, client.terminal)]) }</strong>
             { last_rejection(cx, client) }
         </div>
     }
@@ -82,7 +83,7 @@ pub fn producer_card(cx: &SceneContext<'_>, client: &ClientCard) -> Html {
     html! {
         <button type="button" key={client.pid} class={classes!("program", "is-writer", (pending > 0).then_some("is-waiting"))} data-pid={client.pid.to_string()}
             data-place={place} onclick={inspect(cx, Inspected::Program(client.pid))}>
-            <strong>{ msg!(diagram_producer, name = client_name(client)) }{ terminal_note(cx, client) }</strong>
+            <strong>{ with_names(&msg!(diagram_producer, name = client_name(client)), &[&client_name(client)]) }{ terminal_note(cx, client) }</strong>
             if let Some(real) = cx.snapshot.real_client(client.pid) {
                 { real_clients::identity(client, real) }{ real_clients::delivery(client) }
             } else {
@@ -150,7 +151,7 @@ pub fn consumer_card(cx: &SceneContext<'_>, client: &ClientCard, topic: Option<&
     html! {
         <button type="button" key={client.pid} class={classes!("program", "is-reader", (idle && !is_hidden).then_some("is-idle"))} data-pid={client.pid.to_string()}
             data-place={place} onclick={inspect(cx, Inspected::Program(client.pid))}>
-            <strong>{ flag(cx, client) }{ msg!(diagram_consumer, name = client_name(client)) }{ terminal_note(cx, client) }</strong>
+            <strong>{ flag(cx, client) }{ with_names(&msg!(diagram_consumer, name = client_name(client)), &[&client_name(client)]) }{ terminal_note(cx, client) }</strong>
             if let Some(real) = cx.snapshot.real_client(client.pid) {
                 { real_clients::identity(client, real) }{ real_clients::assignment(client, topic) }
             } else {
@@ -187,7 +188,7 @@ pub fn consumers(cx: &SceneContext<'_>, topic: &str) -> Html {
             None => html! { <div class="loose">{ cards }</div> },
             Some(group) => html! {
                 <section class="squad" data-place={format!("group:{group}")} aria-label={msg!(diagram_group, group)}>
-                    <h3>{ msg!(diagram_group, group) }{ group_warning(cx, group) }</h3><div class="side">{ cards }</div>
+                    <h3>{ with_names(&msg!(diagram_group, group), &[group]) }{ group_warning(cx, group) }</h3><div class="side">{ cards }</div>
                 </section>
             },
         }
@@ -208,7 +209,9 @@ fn has_client(cx: &SceneContext<'_>, group: &GroupRow) -> bool {
 fn empty_group_note(group: &GroupRow, topic: &str) -> Option<Html> {
     let mut commits = group.committed.iter().filter(|(name, ..)| name == topic);
     let (Some((.., offset)), None) = (commits.next(), commits.next()) else { return None };
-    Some(html! { <p key={group.id.clone()} class="nobody">{ msg!(diagram_group_empty, group = group.id, offset) }</p> })
+    Some(
+        html! { <p key={group.id.clone()} class="nobody">{ with_names(&msg!(diagram_group_empty, group = group.id, offset), &[&group.id]) }</p> },
+    )
 }
 
 /// A label shown while a group is rebalancing or has no coordinator. The live page always shows the group's state instead.

@@ -194,7 +194,7 @@ impl<'a> Replicas<'a> {
         let is_follower = self.row.leader.is_some_and(|leader| leader != id) && !self.cx.is_down(id);
         html! {
             <>
-                { " " }<small class="rack" data-place={format!("rack:{rack}")}>{ rack }</small>
+                { " " }<small translate="no" class="rack" data-place={format!("rack:{rack}")}>{ rack }</small>
                 if !consumers.is_empty() {
                     <small class="serves" data-place={is_follower.then_some("mark:follower-fetch")}>
                         { msg!(diagram_serves) }{ for consumers.iter().map(|client| flag(self.cx, client)) }

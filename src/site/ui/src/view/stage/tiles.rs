@@ -9,6 +9,7 @@ use crate::{
     messages::msg,
     model::stage::{abbreviate, is_standalone},
     state::{Inspected, action::Action},
+    view::kit::{verbatim, with_names},
 };
 use ottla_view::{ClientCard, GroupRow, OffsetHistory, PartitionRow, TopicRow};
 use yew::prelude::*;
@@ -69,7 +70,7 @@ fn client_line(cx: &SceneContext<'_>, heading: Html, clients: &[&ClientCard], ha
         <p class="crowd-line">{ heading }
             { for clients.iter().take(MAX_NAMED).map(|client| html! {
                 <button type="button" key={client.pid} class="member" data-pid={client.pid.to_string()} onclick={inspect(cx, Inspected::Program(client.pid))}>
-                    if has_flags { { flag(cx, client) } }{ client_name(client) }
+                    if has_flags { { flag(cx, client) } }{ verbatim(&client_name(client)) }
                 </button>
             }) }
         </p>
@@ -86,7 +87,7 @@ fn group_line(cx: &SceneContext<'_>, topic: &str, group: &GroupRow, consumers: &
     let total = group.past.iter().filter(|history| history.topic == topic).map(lag).sum();
     let heading = html! {
         <>
-            <strong data-place={format!("group:{}", group.id)}>{ msg!(diagram_group, group = group.id) }</strong>
+            <strong data-place={format!("group:{}", group.id)}>{ with_names(&msg!(diagram_group, group = group.id), &[&group.id]) }</strong>
             <span>{ msg!(diagram_consumers, count = members.len()) }</span>
             if !group.past.is_empty() { <span>{ msg!(diagram_lag, count = abbreviate(total)) }</span> }
         </>

@@ -123,15 +123,15 @@ pub fn InputLine(props: &InputLineProps) -> Html {
     html! {
         <>
             <div class="terminal-line">
-                if !prompt.spans.is_empty() { <span class="terminal-prompt">{ spans_html(prompt) }</span> }
+                if !prompt.spans.is_empty() { <span translate="no" class="terminal-prompt">{ spans_html(prompt) }</span> }
                 // The animation is beside the input, so that it does not overwrite what the user types meanwhile.
-                if !shown.is_empty() { <b class="terminal-typing" aria-hidden="true">{ shown }</b> }
+                if !shown.is_empty() { <b translate="no" class="terminal-typing" aria-hidden="true">{ shown }</b> }
                 <input id={input_id(props.index)} class="terminal-input" type="text" value={(*line).clone()} {oninput} {onkeydown}
                     {onpaste} aria-label={strings::input(props.index)} title={strings::INPUT_HINT} autocapitalize="off"
                     placeholder={props.terminal.is_rewound.then_some(REWOUND_PLACEHOLDER).or(props.hint)}
                     autocomplete="off" autocorrect="off" spellcheck="false" enterkeyhint="send" />
             </div>
-            <p class="terminal-choices" role="status">{ choices.join("  ") }</p>
+            <p translate="no" class="terminal-choices" role="status">{ choices.join("  ") }</p>
             <QueuedInput index={props.index} terminal={props.terminal.clone()} engine={props.engine} free_terminal={props.free_terminal}
                 on_queued={props.on_sent.clone()} />
             { suggestion_buttons(&handler, &line) }
@@ -349,7 +349,7 @@ fn suggestion_buttons(handler: &Rc<KeyHandler>, line: &str) -> Html {
             handler.line.set(format!("{}{tapped} ", &line[..start]));
             handler.choices.set(Vec::new());
         });
-        html! { <button type="button" class="tap" {onclick}>{ word }</button> }
+        html! { <button type="button" class="tap" translate="no" {onclick}>{ word }</button> }
     };
     let enter = {
         let (handler, text) = (handler.clone(), line.trim_end().to_owned());

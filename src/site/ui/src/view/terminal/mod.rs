@@ -127,7 +127,7 @@ fn header(index: usize, terminal: &Terminal, dispatch: &Callback<Action>) -> Htm
     html! {
         <div class="terminal-head">
             <span class="terminal-name">{ strings::name(index) }</span>
-            <span class="terminal-status">{ status(terminal) }</span>
+            <span translate="no" class="terminal-status">{ status(terminal) }</span>
             { key(strings::CTRL_C, Action::Interrupt) }
             { key(strings::CTRL_D, Action::EndOfInput) }
             { key(strings::CLEAR, Action::Clear) }

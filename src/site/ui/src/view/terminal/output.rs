@@ -44,7 +44,7 @@ pub fn Output(props: &OutputProps) -> Html {
     // A burst of output is too much to listen to, but can still be read line by line.
     let live = if completed.saturating_sub(before) > MAX_ANNOUNCED_LINES { "off" } else { "polite" };
     html! {
-        <div class="terminal-log" role="log" aria-live={live} aria-label={strings::output(props.index)}>
+        <div translate="no" class="terminal-log" role="log" aria-live={live} aria-label={strings::output(props.index)}>
             { for props.terminal.buffer.blocks().iter().map(|block| html! {
                 <BlockView key={block.number} block={block.clone()}
                     quote={props.quote.as_ref().filter(|quote| quote.line.0 == block.number).map(|quote| (quote.line.1, quote.text.clone()))} />

@@ -28,8 +28,8 @@ fn frame(title: &'static str, frame: &OpenedFrame) -> Html {
     let row = |(depth, field): &(usize, &FieldRow)| {
         html! {
             <tr>
-                <th scope="row" ~style={format!("padding-inline-start: {}px", depth * 10)}>{ &field.name }</th>
-                <td>{ &field.value }</td>
+                <th translate="no" scope="row" ~style={format!("padding-inline-start: {}px", depth * 10)}>{ &field.name }</th>
+                <td translate="no">{ &field.value }</td>
                 <td class="xray-bytes">{ own_bytes(&frame.hex, field) }</td>
             </tr>
         }

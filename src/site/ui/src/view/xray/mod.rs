@@ -74,8 +74,8 @@ fn changes(title: &'static str, rows: &[ChangeRow]) -> Html {
     let row = |row: &ChangeRow| {
         html! {
             <tr>
-                <td>{ strings::changed(row.what) }</td><th scope="row">{ &row.name }</th>
-                <td>{ value(&row.before) }</td><td>{ value(&row.after) }</td>
+                <td>{ strings::changed(row.what) }</td><th translate="no" scope="row">{ &row.name }</th>
+                <td translate="no">{ value(&row.before) }</td><td translate="no">{ value(&row.after) }</td>
             </tr>
         }
     };

@@ -29,7 +29,7 @@ pub fn card(command: &str, notes: &[(String, String)]) -> Html {
     html! {
         <div class="command" ~style={box_style(command)}>
             <CopyButton text={command.to_owned()} label={strings::COPY} class="command-copy" />
-            <pre><code>if notes.is_empty() { { highlighted(command) } } else { { for rows.map(row) } }</code></pre>
+            <pre translate="no"><code>if notes.is_empty() { { highlighted(command) } } else { { for rows.map(row) } }</code></pre>
             { older_spelling(command) }
         </div>
     }
@@ -37,7 +37,7 @@ pub fn card(command: &str, notes: &[(String, String)]) -> Html {
 
 /// A line of input for a running program.
 pub fn input_card(line: &str) -> Html {
-    html! { <div class="command is-input"><pre><code>{ line }</code></pre></div> }
+    html! { <div class="command is-input"><pre translate="no"><code>{ line }</code></pre></div> }
 }
 
 /// A command with a blank. `task` is the task's number, and `run` is called for Enter.
@@ -69,7 +69,7 @@ fn Blank(BlankProps { before, after, run }: &BlankProps) -> Html {
     let onsubmit = run.reform(|event: SubmitEvent| event.prevent_default());
     html! {
         <form ref={form} class="command" ~style={box_style(&format!("{before}{after}"))} {onsubmit}>
-            <div class="command-gap">
+            <div translate="no" class="command-gap">
                 <code>{ highlighted(before) }</code>
                 <input id={BLANK} type="text" class="mono" aria-label={msg!(task_blank)} placeholder={msg!(task_blank)}
                     autocapitalize="off" autocomplete="off" spellcheck="false" />
