@@ -57,11 +57,11 @@ const SHELL = '/usr/bin/chromium-headless-shell';
 const QUICKEST = WHOLE || process.env.CHROMIUM || !existsSync(SHELL) ? BROWSER : SHELL;
 
 /// A browser that makes no requests of its own; `host` is this machine.
-export const launch = ({ host = 'localhost', executablePath = QUICKEST } = {}) => chromium.launch({
+export const launch = ({ host = 'localhost', executablePath = QUICKEST, args = [] } = {}) => chromium.launch({
   executablePath,
   headless: true,
   args: ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
-    '--disable-component-update', '--disable-sync', `--host-resolver-rules=MAP ${host} 127.0.0.1`],
+    '--disable-component-update', '--disable-sync', `--host-resolver-rules=MAP ${host} 127.0.0.1`, ...args],
 });
 
 /// Call once in each test file. With `host` the site is reached by that name, over plain http: such a page is no secure one.

@@ -71,18 +71,18 @@ async function clickHits(tab, selector) {
   return tab.evaluate(() => globalThis.isHit);
 }
 
-/** Plays the open lesson to its end by its buttons. Each button is pressed once, and the next only after the lesson has advanced. */
-export async function finishLesson(tab) {
-  const look = () => tab.evaluate(() => {
+/** Plays the open lesson to its end, or until a step opens. Each button is pressed once, and the next only after the lesson has advanced. */
+export async function finishLesson(tab, { untilStep } = {}) {
+  const look = () => tab.evaluate((untilStep) => {
     const [screen, dock, button] = ['main.screen', '.dock', '#dock-button'].map((selector) => document.querySelector(selector));
     const { purpose } = button.dataset;
     const isReady = purpose !== 'skip' && button.getAttribute('aria-disabled') !== 'true';
     return {
       action: isReady && (purpose === 'choose' ? '#answers input' : '#dock-button'),
       position: `step ${screen.dataset.step}, task ${dock.dataset.done}, ${purpose}`,
-      isFinished: document.querySelector('.step-end .complete') !== null,
+      isFinished: document.querySelector('.step-end .complete') !== null || Number(screen.dataset.step) === untilStep,
     };
-  });
+  }, untilStep);
   for (let last = { position: 'the start' }; !last.isFinished;) {
     last = await eventually(`the lesson advances from ${last.position}`, async () => {
       const now = await look();

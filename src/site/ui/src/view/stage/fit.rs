@@ -37,7 +37,7 @@ pub fn use_fit(diagram: &NodeRef, step: (Option<Scene>, StepStaging, usize), sca
         });
         move || drop(observer)
     });
-    let scales = scales && has_zoom();
+    let scales = scales && has_standard_zoom();
     let scale = use_memo((step, *size, scales), |(_, (width, height), scales)| {
         let available = (f64::from(*width) / NATURAL_SIZE.0).min(f64::from(*height) / NATURAL_SIZE.1);
         std::cell::Cell::new(if *scales { ((available * 100.0) as u32).clamp(100, MAX_PERCENT) } else { 100 })
@@ -60,8 +60,9 @@ pub fn use_fit(diagram: &NodeRef, step: (Option<Scene>, StepStaging, usize), sca
     f64::from(size.0) * 100.0 / f64::from(percent)
 }
 
-/// Whether the browser has the CSS property `zoom`.
-fn has_zoom() -> bool {
-    let style = dom::document().and_then(|document| document.body()).map(|body| body.style());
-    style.is_some_and(|style| js_sys::Reflect::has(&style, &"zoom".into()) == Ok(true))
+/// Whether the browser has the standard CSS `zoom`, which came with `currentCSSZoom`. With the older one, `getBoundingClientRect`
+/// ignores the scale, so arrows and moving records would miss their targets.
+fn has_standard_zoom() -> bool {
+    let body = dom::document().and_then(|document| document.body());
+    body.is_some_and(|body| js_sys::Reflect::has(&body, &"currentCSSZoom".into()) == Ok(true))
 }
