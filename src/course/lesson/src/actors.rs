@@ -2,9 +2,12 @@
 //!
 //! An actor is a named producer or consumer in the lesson's diagram. A program with the actor's role plays it if it
 //! completed the actor's task, in any terminal, or if it runs in the actor's terminal. So does one whose command line
-//! contains the actor's `runs`.
+//! contains the actor's `runs`. A refused attempt in another actor's terminal plays the actor of its task.
 
-use crate::task::{Task, record_limit};
+use crate::{
+    progress::Progress,
+    task::{Task, record_limit},
+};
 use ottla_collections::OrderedMap;
 use ottla_lab::{Action, ActionId, Behavior, Lab, ProgramRun};
 use ottla_prose::{Actor, ActorRole};
@@ -34,20 +37,34 @@ fn has_role(actor: &Actor, behavior: &Behavior) -> bool {
     }
 }
 
-/// One card per actor. `done` has the completed tasks, each with the action that completed it.
-pub(crate) fn cards(actors: &[Actor], done: &[(&Task, ActionId)], lab: &Lab) -> Vec<ActorCard> {
-    if actors.is_empty() {
-        return Vec::new();
-    }
+/// Whether a program's command is closer to the open task than to any task of the terminal that it runs in.
+fn is_misplaced_attempt(run: &ProgramRun, open: &Task, tasks: &[Task]) -> bool {
+    let has_word = |task: &Task, word: &str| task.text.split_whitespace().any(|other| other == word);
+    let shared_words = |task: &Task| run.command.split_whitespace().filter(|word| has_word(task, word)).count();
+    let own = tasks.iter().filter(|task| task.terminal == run.terminal).map(shared_words).max();
+    open.code().is_none() && own.is_some_and(|own| shared_words(open) > own)
+}
+
+/// The programs that the learner started, each with its action.
+fn program_runs(lab: &Lab) -> OrderedMap<Pid, (ActionId, &ProgramRun)> {
     let runs = lab.actions_after(ActionId::default()).filter_map(|(id, action)| match action {
         Action::Program(run) => Some((run.pid, (id, run))),
         _ => None,
     });
-    let runs: OrderedMap<_, _> = runs.collect();
+    runs.collect()
+}
+
+/// One card per actor.
+pub(crate) fn cards(actors: &[Actor], tasks: &[Task], progress: &Progress, lab: &Lab) -> Vec<ActorCard> {
+    if actors.is_empty() {
+        return Vec::new();
+    }
+    let runs = program_runs(lab);
     let actor_of_terminal = |terminal: u32| actors.iter().position(|actor| actor.terminal == Some(terminal + 1));
     // The actor of each command line that completed a task. All runs of a loop belong to it.
-    let actor_by_line = done.iter().filter(|(task, _)| task.code().is_none()).filter_map(|(task, action)| {
-        let (_, run) = runs.values().find(|(id, _)| id == action)?;
+    let actor_by_line = progress.done().filter_map(|(task, action)| {
+        let task = tasks.get(task as usize).filter(|task| task.code().is_none())?;
+        let (_, run) = runs.values().find(|(id, _)| *id == action)?;
         Some((run.line?, actor_of_terminal(task.terminal)))
     });
     let actor_by_line: OrderedMap<u64, Option<usize>> = actor_by_line.collect();
@@ -82,9 +99,10 @@ pub(crate) fn cards(actors: &[Actor], done: &[(&Task, ActionId)], lab: &Lab) -> 
         // If the program completed a task that has no actor, do not assign it an actor by its terminal.
         let assignable = run.filter(|_| task_actor != Some(None));
         let by_terminal = || {
-            assignable
-                .and_then(|run| terminal_overrides.get(&run.terminal).copied().or(actor_of_terminal(run.terminal)))
-                .filter(fits)
+            let (id, run) = *runs.get(&assignable?.pid)?;
+            let owner = terminal_overrides.get(&run.terminal).copied().or(actor_of_terminal(run.terminal));
+            let attempted = progress.task_at(tasks, id).filter(|open| is_misplaced_attempt(run, open, tasks));
+            attempted.and_then(|task| actor_of_terminal(task.terminal)).filter(fits).or(owner.filter(fits))
         };
         let has_words = |actor: &Actor| actor.runs.as_ref().is_some_and(|words| command.line.contains(words.as_str()));
         // The command line of `pkill -f WORDS` contains the same words.

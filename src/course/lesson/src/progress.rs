@@ -93,6 +93,13 @@ impl Progress {
         self.opened().next_back().map_or(0, |(step, _)| step)
     }
 
+    /// The task that was open when an action began. There is none between a step's last task and the next step.
+    pub(crate) fn task_at<'t>(&self, tasks: &'t [Task], action: ActionId) -> Option<&'t Task> {
+        let step = self.opened().rfind(|(_, cursor)| *cursor < action).map_or(0, |(step, _)| step);
+        let was_done = |number: u32| self.done().any(|(task, by)| task == number && by < action);
+        (0..).zip(tasks).find(|(number, task)| task.step == step && !was_done(*number)).map(|(_, task)| task)
+    }
+
     /// The last action before the open step.
     fn opened_at(&self) -> ActionId {
         self.opened().next_back().map(|(_, cursor)| cursor).unwrap_or_default()

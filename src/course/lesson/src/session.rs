@@ -267,8 +267,7 @@ impl Session {
 
     /// What each of the lesson's actors has done in `lab`.
     pub fn actors(&self, lab: &Lab) -> Vec<ottla_view::ActorCard> {
-        let done = self.progress.done().filter_map(|(task, action)| Some((self.tasks.get(task as usize)?, action)));
-        crate::actors::cards(&self.lesson.staging.actors, &done.collect::<Vec<_>>(), lab)
+        crate::actors::cards(&self.lesson.staging.actors, &self.tasks, &self.progress, lab)
     }
 
     pub(crate) fn claims(&self) -> &[Claim] {

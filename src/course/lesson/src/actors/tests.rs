@@ -124,7 +124,7 @@ fn a_producer_has_its_bytes_per_second_and_the_quota_that_applies_to_it() {
         Step::Type(terminal, line).take(&mut lab);
         lab.run_for_ms(25_000);
     }
-    let cards = super::cards(&lesson.staging.actors, &[], &lab);
+    let cards = super::cards(&lesson.staging.actors, &[], &Default::default(), &lab);
     assert_eq!((cards[0].quota_bytes, cards[1].quota_bytes, cards[2].quota_bytes), (Some(70_000), Some(90_000), None));
     assert_eq!((cards[0].bytes_per_second.iter().sum::<u64>() / 1000, cards[1].bytes_per_second.len()), (30, 20));
     assert!(cards[0].bytes_per_second.len() <= 3, "the seconds after its exit are left out");
@@ -180,4 +180,16 @@ fn instances_for_an_actorless_task_get_no_actor_if_two_commands_start_them() {
     let start = "for n in 1 2; do order-processor --topic trial --group trial --work-ms 200 > /dev/null & done";
     let cards = cards_after("partition-count", "for n in 1 2 3 4;", &[(0, start), (0, start)]);
     assert_eq!((cards[0].pids.len(), cards[0].exit), (1, Some(0)));
+}
+
+#[test]
+fn a_refused_attempt_in_another_actors_terminal_plays_the_actor_of_its_task() {
+    let east = "stream-processor --id east --from orders --to east";
+    let west = "stream-processor --id west --from orders --to west";
+    for (task, terminal, command, actor) in [(east, 1, east, 0), (west, 0, west, 1), (east, 1, west, 1)] {
+        let cards = cards_after("transactions", task, &[(terminal, command)]);
+        let running: Vec<_> = cards.iter().map(|card| card.terminal.filter(|_| card.exit.is_none())).collect();
+        assert_eq!(running[actor], Some(terminal), "{command} at {task}");
+        assert_eq!(running[1 - actor], None, "{command} at {task}");
+    }
 }
