@@ -12,7 +12,7 @@ const shuffled = (items) => items.map((item) => ({ item, key: Math.random() })).
  */
 function choice(text, index) {
   const input = h('input', { type: 'radio', name: 'answer', value: String(index), required: '' });
-  return h('label', { class: 'choice' }, input, h('span', {}, ...inlineCode(text)));
+  return h('label', {}, input, h('span', {}, ...inlineCode(text)));
 }
 
 /**
@@ -45,11 +45,11 @@ export function button(label, onClick, style = 'is-primary') {
  */
 export function predictionCard({ question, answers, correct, because }, { lessonUrl, isLast, onAnswer, onNext }) {
   const choices = answers.map(choice);
-  const legend = h('legend', {}, h('span', { class: 'predict-label' }, message('review-predict')), ...inlineCode(question));
+  const legend = h('legend', {}, ...inlineCode(question));
   const submit = h('button', { class: 'site-button is-primary' }, message('review-submit'));
   const link = h('a', { class: 'site-link', href: lessonUrl }, message('review-lesson'));
   const actions = h('div', { class: 'review-actions' }, submit, button('review-skip', onNext, 'is-quiet'), link);
-  const card = h('form', { class: 'predict review-card' }, h('fieldset', {}, legend, ...shuffled(choices)), actions);
+  const card = h('form', { class: 'site-card review-card' }, h('fieldset', { class: 'answers' }, legend, ...shuffled(choices)), actions);
   card.addEventListener('submit', (event) => {
     event.preventDefault();
     const chosen = Number(find(':checked', card).getAttribute('value'));

@@ -7,13 +7,17 @@ import { message } from '../shared/message.js';
  * @typedef {{ question: string, answers: string[], correct: number, because: string }} Prediction
  * @typedef {{ terminal: number, command: string, given?: { Words?: string, Blank?: { instruction: string } } }} Command
  * @typedef {{ name: string, starter: string, solution: string, versions: [string, string][] }} CodeFile
- * @typedef {{ Objective?: string, Step?: { name: string }, Prose?: string, Look?: { text: string }, When?: { unusual: boolean },
+ * @typedef {{ Objective?: string, Step?: { name: string }, Prose?: string, Look?: { place: string, text: string }, When?: { unusual: boolean },
  *   Run?: Command, Find?: Command, Type?: { terminal: number, line: string }, Test?: { instruction: string },
  *   Edit?: { file: string, version: string, instruction: string }, Predict?: Prediction, Code?: CodeFile[] }} Block
  */
 
 /** A prediction often opens its step, so the step before it describes the situation. */
 const OPEN_STEPS = 2;
+/** @type {Record<string, string>} The message for each kind of place that has its own. */
+const SUBJECTS = {
+  output: 'output', record: 'record', copy: 'replica', lane: 'partition', end: 'partition', topic: 'topic', group: 'group', broker: 'broker',
+};
 
 /** @param {string} text Text with code between backticks. */
 export const inlineCode = (text) => text.split('`').map((part, index) => (index % 2 === 1 ? h('code', {}, part) : part));
@@ -44,9 +48,19 @@ function terminalText(label, terminal, text) {
   return h('div', { class: 'doc-command' }, h('small', {}, message(label, { terminal: terminal + 1 })), listing(...lines));
 }
 
+/**
+ * Names what a sentence points at, because the review has no diagram or terminal in which to mark it.
+ * @param {string} place
+ */
+function subject(place) {
+  const [kind, name, detail] = place.split(/[:@/]/);
+  return message(kind in SUBJECTS ? `review-look-${SUBJECTS[kind]}` : 'review-look', { name, detail });
+}
+
 /** @param {Block} block */
 function blockNodes({ Prose, Look, Edit, Test, Run, Find, Type }) {
-  const html = Prose ?? Look?.text ?? (Edit ?? Test)?.instruction;
+  if (Look) return [h('div', { class: 'review-look' }, h('small', {}, subject(Look.place)), prose(Look.text))];
+  const html = Prose ?? (Edit ?? Test)?.instruction;
   if (html) return [prose(html)];
   if (Type) return [terminalText('review-type', Type.terminal, Type.line)];
   const task = Run ?? Find;
