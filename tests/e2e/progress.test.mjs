@@ -168,6 +168,35 @@ test('lessons and challenges are counted separately, and follow another tab', ON
   assert.deepEqual(errors, []);
 });
 
+test('both pages continue the same lesson on the same path, whatever else was played', async (t) => {
+  const done = (...ids) => Object.fromEntries(ids.map((id) => [id, { done: true }]));
+  const lessons = done('first-records', 'log-between', 'compaction', 'transactions', 'challenge-basics', 'challenge-late-shipments');
+  const { page, url } = await openWith(t, 'progress.html', { lessons });
+  for (const [progress, path, next] of [
+    [{ last: 'transactions', path: 'operator', lessons }, 'Operator', 'isolation'],
+    [{ last: 'lag', lessons: { ...lessons, lag: { step: 1 } } }, 'Basics', 'lag'],
+    [{ last: 'transactions', lessons }, 'Basics', 'partitions'],
+    [{ last: null, lessons: { 'first-records': { done: true }, 'log-between': { done: true }, lag: { step: 1 } } }, 'Basics', 'partitions'],
+    [{ last: 'challenge-late-shipments', lessons }, 'Basics', 'partitions'],
+  ]) {
+    await save(page, progress);
+    await page.goto(url);
+    assert.equal(await href(page, /^Continue: /), `#/lesson/${next}`);
+    await shows(page, '.home-resume', new RegExp(`^${path}`));
+    await page.goto(`${url}progress.html`);
+    await shows(page, '#path-title', new RegExp(path));
+    assert.equal(await page.locator('#next a').getAttribute('href'), `./#/lesson/${next}`);
+  }
+  await shows(page, '.progress-results', /1 of 1 challenge solved[^]*Outside this path: 2 lessons completed · 1 challenge solved/);
+});
+
+test('the review names the record that a sentence points at', async (t) => {
+  const missed = { [REVISIONS.compaction.questions[0]]: { wrong: 1 } };
+  const { page } = await openWith(t, 'review.html', { lessons: { compaction: { missed } } });
+  await shows(page, '.review-context', /record at offset 5 of partition salaries-0\s+A record with a key/);
+  await shows(page, '.review-card', /^Which of the offsets/);
+});
+
 test('the whole course has every challenge, and is not remembered as a path', async (t) => {
   const { page, errors } = await openWith(t, 'progress.html', LEARNER);
   await page.getByRole('link', { name: 'Whole course' }).click();

@@ -1,4 +1,5 @@
 // Shows the learner's saved progress on the front page. The course is read from the page itself.
+import { whereToContinue } from '../progress/next.js';
 import { firstOpen, isChallenge, isDone, isLesson, progressBar, statusOf, tally } from '../progress/status.js';
 import { readProgress, updateProgress } from '../progress/store.js';
 import { find, findAll, h } from '../shared/dom.js';
@@ -7,7 +8,7 @@ import { message } from '../shared/message.js';
 /**
  * @typedef {import('../progress/format.js').Progress} Progress
  * @typedef {import('../progress/status.js').Item & { title: string, minutes: number, link: HTMLElement }} Lesson
- * @typedef {{ title: string, lessons: Lesson[], optional: Lesson[], isChosen: boolean, card: HTMLElement }} Path
+ * @typedef {{ id: string, title: string, lessons: Lesson[], optional: Lesson[], card: HTMLElement }} Path
  */
 
 /**
@@ -27,37 +28,6 @@ function lessonsIn(list, progress) {
 function totals(lessons) {
   const challenges = message('home-solved', tally(lessons.filter(isChallenge))).textContent ?? '';
   return { ...tally(lessons.filter(isLesson)), challenges };
-}
-
-/**
- * @param {Lesson[]} lessons
- * @param {Lesson | undefined} lesson
- */
-const includes = (lessons, lesson) => lessons.some(({ id }) => id === lesson?.id);
-
-/**
- * The path on which the learner takes a lesson, by the rule of `position` in `src/site/ui/src/model/path.rs`.
- * @param {Path[]} paths
- * @param {Lesson | undefined} lesson
- * @returns {Path | undefined}
- */
-const pathOf = (paths, lesson) => paths
-  .filter(({ lessons, optional }) => includes([...lessons, ...optional], lesson))
-  .sort((a, b) => Number(b.isChosen) - Number(a.isChosen)
-    || Number(includes(b.lessons, lesson)) - Number(includes(a.lessons, lesson))
-    || tally(b.lessons).done - tally(a.lessons).done)[0];
-
-/**
- * The lesson to continue with: the last one if it is unfinished, otherwise the next unfinished one on its path, on another path
- * or in the course.
- * @param {Lesson[]} course
- * @param {Path[]} paths
- * @param {Lesson} last
- */
-function lessonToContinue(course, paths, last) {
-  const own = pathOf(paths, last)?.lessons ?? [];
-  const later = own.slice(own.findIndex(({ id }) => id === last.id) + 1);
-  return firstOpen([last, ...later, ...own, ...paths.flatMap(({ lessons }) => lessons), ...course]);
 }
 
 /**
@@ -95,7 +65,7 @@ function showChapterTotals(chapter, lessons) {
 function showPath({ title, lessons, card }, current, isCurrent) {
   const button = find('.site-button', card);
   const counts = totals(lessons);
-  const next = (isCurrent ? current : firstOpen(lessons)) ?? lessons[0];
+  const next = firstOpen(lessons, isCurrent ? current?.id : undefined) ?? lessons[0];
   card.classList.toggle('is-current', isCurrent);
   button.classList.toggle('is-primary', isCurrent);
   find('.home-progress', card).replaceWith(progressBar(lessons, current));
@@ -128,18 +98,15 @@ function showContinue(home, current, path) {
 export function showProgress(home) {
   const progress = readProgress();
   const course = lessonsIn(find('#course', home), progress);
-  // After a visit to the sandbox, no lesson is the last one.
-  const last = course.find(({ id }) => id === progress.last) ?? course.filter(({ status }) => status !== 'new').pop();
-  if (!last) return;
   const paths = findAll('.home-path', home).map((card) => ({
+    id: card.dataset.path ?? '',
     title: find('h3', card).textContent ?? '',
     lessons: lessonsIn(find('.home-required', card), progress),
     optional: findAll('.home-optional', card).flatMap((list) => lessonsIn(list, progress)),
-    isChosen: card.dataset.path === progress.path,
     card,
   }));
-  const current = lessonToContinue(course, paths, last);
-  const currentPath = pathOf(paths, current);
+  const { path: currentPath, last, next: current } = whereToContinue(course, paths, progress);
+  if (!last) return;
   if (current) showContinue(home, current, currentPath);
   for (const path of paths) showPath(path, current, path === currentPath);
   for (const lesson of [...course, ...paths.flatMap(({ lessons, optional }) => [...lessons, ...optional])]) markLink(lesson, current);

@@ -3,9 +3,10 @@ import { find, findAll, h } from '../shared/dom.js';
 import { message } from '../shared/message.js';
 import { COURSE, continueUrl, entriesOf } from './course.js';
 import { dueQuestions } from './missed.js';
+import { whereToContinue } from './next.js';
 import { openStorage, showStorageProblem } from './page.js';
 import { showResults } from './results.js';
-import { firstOpen, isChallenge, isLesson } from './status.js';
+import { firstOpen, isChallenge, isDone, isLesson } from './status.js';
 import { readProgress, updateProgress, watchProgress } from './store.js';
 import { connectTransfer } from './transfer.js';
 
@@ -22,12 +23,17 @@ const WHOLE_COURSE = {
   ids: COURSE.lessons.map(({ id }) => id),
 };
 
-/** @param {Progress} progress */
-const shownPath = ({ path, last }) => [...COURSE.paths, WHOLE_COURSE].find(({ id }) => location.hash === `#${id}`)
-  ?? COURSE.paths.find(({ id, ids }) => id === path && ids.includes(last ?? ''))
-  ?? COURSE.paths.find(({ ids }) => ids.includes(last ?? ''))
-  ?? COURSE.paths.find(({ id }) => id === path)
-  ?? COURSE.paths[0];
+/**
+ * The path that the address selects, or else the learner's own, with its entries and the one to continue with.
+ * @param {Progress} progress
+ */
+function shownPath(progress) {
+  const [course, ...paths] = [WHOLE_COURSE, ...COURSE.paths].map((path) => ({ ...path, lessons: entriesOf(path.ids, progress) }));
+  const own = whereToContinue(course.lessons, paths, progress);
+  const path = [course, ...paths].find(({ id }) => location.hash === `#${id}`) ?? own.path ?? course;
+  const next = path === own.path || path === course ? own.next : firstOpen(path.lessons, progress.last);
+  return { path, next };
+}
 
 /**
  * @param {import('./course.js').Entry | undefined} next
@@ -56,12 +62,19 @@ function showMissed(due) {
   find('#missed a').replaceChildren(message('progress-review', { count: due.length }));
 }
 
+/** @param {import('./course.js').Entry[]} done What the learner has finished outside the shown path. */
+function showOthers(done) {
+  const counts = Object.entries({ lessons: done.filter(isLesson).length, challenges: done.filter(isChallenge).length });
+  const parts = counts.filter(([, count]) => count > 0).flatMap(([kind, count]) => [' · ', message(`progress-other-${kind}`, { count })]);
+  find('#others').hidden = done.length === 0;
+  find('#others a').replaceChildren(...parts.slice(1));
+}
+
 function show() {
   const progress = readProgress();
-  const path = shownPath(progress);
-  const entries = entriesOf(path.ids, progress);
-  const scope = path === WHOLE_COURSE ? 'course' : 'path';
-  const next = firstOpen(entries, progress.last);
+  const { path, next } = shownPath(progress);
+  const entries = path.lessons;
+  const scope = path.id === WHOLE_COURSE.id ? 'course' : 'path';
   const size = { lessons: entries.filter(isLesson).length, count: entries.filter(isChallenge).length };
   for (const link of findAll('.progress-head a')) link.setAttribute('aria-current', String(link.getAttribute('href') === `#${path.id}`));
   find('#path-size').replaceChildren(message(`progress-${scope}-size`, size));
@@ -72,6 +85,7 @@ function show() {
   showNext(next, entries.some(({ status }) => status !== 'new'));
   showMissed(dueQuestions(progress));
   showResults(entries, next, scope);
+  showOthers(entriesOf(WHOLE_COURSE.ids.filter((id) => !path.ids.includes(id)), progress).filter(isDone));
   showStorageProblem();
   find('.progress-layout').dataset.scope = scope;
   find('.progress-layout').hidden = false;
@@ -83,8 +97,8 @@ function show() {
  */
 function rememberPath({ target }) {
   if (!(target instanceof Element && target.closest('#next a, tbody a'))) return;
-  const path = shownPath(readProgress());
-  if (path !== WHOLE_COURSE) updateProgress((progress) => ({ ...progress, path: path.id }));
+  const { path } = shownPath(readProgress());
+  if (path.id !== WHOLE_COURSE.id) updateProgress((progress) => ({ ...progress, path: path.id }));
 }
 
 openStorage().then(() => {

@@ -1,7 +1,7 @@
 //! Where a lesson is on the learner's path, and what comes after it.
 
 use crate::state::progress::Progress;
-use ottla_prose::{Chapter, LearningPath, course, is_challenge, paths};
+use ottla_prose::{Chapter, LearningPath, counts_as_challenge, course, is_challenge, paths};
 
 /// Where a lesson is on a learning path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,7 +18,7 @@ fn position_on(path: &'static LearningPath, id: &str) -> Option<Position> {
 }
 
 /// A lesson's position on the chosen path. If it is not on that path, a path that requires it is preferred, and then the one
-/// with the most completed lessons. `www/home/progress.js` uses the same rule.
+/// with the most completed lessons.
 pub fn position(id: &str, progress: &Progress) -> Option<Position> {
     // `max_by_key` returns the last of equal elements, and the first path should win.
     paths().iter().rev().filter_map(|path| position_on(path, id)).max_by_key(|at| {
@@ -26,10 +26,26 @@ pub fn position(id: &str, progress: &Progress) -> Option<Position> {
     })
 }
 
-/// Keeps the learner on their path when they move between two of its lessons, even if another path also has the second one.
+/// Whether the learner has completed some but not all lessons of the chosen path, or else of the first one.
+fn has_unfinished_path(progress: &Progress) -> bool {
+    let chosen = paths().iter().find(|path| progress.path.as_deref() == Some(path.id));
+    let begun = chosen.into_iter().chain(paths().first()).find(|path| progress.count_completed(path.ids()) > 0);
+    begun.is_some_and(|path| {
+        let lessons = || path.ids().filter(|id| !counts_as_challenge(id));
+        progress.count_completed(lessons()) < lessons().count()
+    })
+}
+
+/// Records the path that a move between two lessons chooses. Starting a follow-up path from the end of another always does.
+/// Moving within a path does unless another is unfinished, because looking up other lessons is not a choice.
 pub fn keep_path(from: &str, to: &str, progress: &mut Progress) {
-    if let Some(at) = position(from, progress).and_then(|at| position_on(at.path, to)) {
-        progress.path = Some(at.path.id.to_owned());
+    let Some(Position { path, .. }) = position(from, progress) else { return };
+    if path.ids().last() == Some(from)
+        && let Some(follow_up) = follow_up_paths(path).find(|other| other.ids().next() == Some(to))
+    {
+        progress.path = Some(follow_up.id.to_owned());
+    } else if position_on(path, to).is_some() && !has_unfinished_path(progress) {
+        progress.path = Some(path.id.to_owned());
     }
 }
 
@@ -76,6 +92,19 @@ mod tests {
     fn a_lesson_outside_all_paths_is_followed_by_one_on_a_path() {
         assert_eq!(position("tweets", &Progress::default()), None);
         assert_eq!((successor("tweets"), successor("commits")), (Some("dead-letters"), Some("at-most-once")));
+    }
+
+    #[test]
+    fn other_lessons_do_not_replace_an_unfinished_path() {
+        for chosen in [None, Some("basics"), Some("operator")] {
+            let mut progress = Progress::default();
+            progress.lesson_mut("first-records").done = true;
+            progress.path = chosen.map(str::to_owned);
+            keep_path("python-commit", "transactions", &mut progress);
+            assert_eq!(progress.path.as_deref(), chosen);
+            keep_path("challenge-basics", "python-producer", &mut progress);
+            assert_eq!(progress.path.as_deref(), Some("developer"));
+        }
     }
 
     #[test]
