@@ -157,9 +157,9 @@ fn last_typed(attempts: Attempts<'_>, task_command: &str) -> Vec<String> {
     std::iter::once(last.text.clone()).chain(command).collect()
 }
 
-/// The last program's usage error, if it then printed its list of options, which scrolls the error out of view.
+/// The last program's usage error, if it then printed its list of options. `--help` prints them without an error.
 fn usage_error(attempts: Attempts<'_>) -> Option<String> {
-    let (_, run) = attempts.unclaimed_programs().last()?;
+    let (_, run) = attempts.unclaimed_programs().filter(|(_, run)| !run.command.contains(" --help")).last()?;
     let output = &attempts.lab.activity().behavior(run.pid)?.displayed;
     let (error, _) = output.split_once("\nOption  ")?;
     Some(error.lines().find(|line| !line.trim().is_empty())?.replace('`', "'").chars().take(MAX_SHOWN_CHARS).collect())

@@ -101,10 +101,11 @@ pub fn separates_commands(parts: &[Part<'_>], at: usize) -> bool {
         && !matches!(after, "" | "do" | "done" | "then" | "else" | "fi")
 }
 
-/// The number of characters in the longest option with its value.
-pub fn longest_option(line: &str) -> usize {
+/// The number of characters in the longest part that should not wrap: an option with its value, or a word of JSON.
+pub fn longest_unit(line: &str) -> usize {
     let length = |part: &Part<'_>| match part {
         Part::Option(name, value) => name.len() + value.chars().count(),
+        Part::Plain(text) if is_json(text) => text.split([' ', '\n', ',']).map(str::len).max().unwrap_or(0),
         _ => 0,
     };
     parts(line).iter().map(length).max().unwrap_or(0)
@@ -159,7 +160,8 @@ mod tests {
         ] {
             assert_eq!(marked(line), expected);
         }
-        assert_eq!(longest_option("a --topic orders --list"), 14);
+        assert_eq!(longest_unit("a --topic orders --list"), 14);
+        assert_eq!(longest_unit("curl --json '{\n\"errors.tolerance\": \"all\"}'"), 19);
     }
 
     #[test]

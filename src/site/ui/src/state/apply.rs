@@ -35,6 +35,7 @@ impl State {
         }
         let mut effects: Vec<Effect> = self.leave_editor(&action).into_iter().collect();
         effects.extend(self.submit_before(&action));
+        self.note_input(&action);
         effects.extend(self.reduce(action));
         effects.extend(self.continue_start(&effects));
         effects.extend(self.branch_on_input(&effects));
@@ -432,6 +433,7 @@ impl State {
     /// Leaves the current lab, because another lesson's lab has been requested.
     pub(super) fn leave_lab(&mut self) {
         self.terminals.close();
+        self.terminals.current = 0;
         self.clear_lab_state();
         self.close_cluster_form();
         self.is_leaving = true;

@@ -27,7 +27,7 @@ pub mod sample;
 mod scope;
 pub mod settings;
 pub mod share;
-mod space;
+pub mod space;
 pub mod starts;
 mod steps;
 pub mod subject;

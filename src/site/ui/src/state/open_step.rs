@@ -61,6 +61,8 @@ pub struct StepState {
     pub solution: Option<u32>,
     /// The index of the sentence that the learner clicked, and a click counter, so that a repeated click scrolls to its target again.
     pub chosen_sentence: Option<(usize, u32)>,
+    /// The number of completed tasks when the learner last entered a command.
+    pub(super) tasks_done_at_input: Option<usize>,
     /// The step has stopped waiting, and stays complete if the condition of its result sentence stops holding.
     is_settled: bool,
     /// The last task whose terminal was selected for the learner, and that terminal.
@@ -76,7 +78,12 @@ pub struct StepState {
 impl StepState {
     /// The choices that the learner can make during startup. They are preserved when the lab opens.
     pub(super) fn choices(&self) -> StepState {
-        StepState { selected_answer: self.selected_answer, solution: self.solution, ..StepState::default() }
+        StepState {
+            selected_answer: self.selected_answer,
+            solution: self.solution,
+            tasks_done_at_input: self.tasks_done_at_input,
+            ..StepState::default()
+        }
     }
 }
 

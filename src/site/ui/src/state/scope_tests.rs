@@ -150,3 +150,12 @@ fn feedback_is_cleared_when_another_step_opens() {
     state.apply(Action::Step(1));
     assert!(state.feedback.is_empty());
 }
+
+#[test]
+fn another_lesson_opens_in_its_first_terminal() {
+    let mut state = lesson();
+    state.apply(Action::Terminal(1));
+    state.apply(Action::Route(Route::Lesson("groups".into())));
+    open(&mut state, Some("groups"), false);
+    assert_eq!(state.terminal_tabs(), [0]);
+}

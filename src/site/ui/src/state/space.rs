@@ -1,23 +1,51 @@
 //! Decides the terminals' height, which terminals have tabs, and whether the timeline is shown.
 
-use super::State;
+use super::{State, action::Action};
 use ottla_prose::Space;
 use ottla_view::Mistake;
 
+/// Output of a terminal's last command that the learner has to read. The terminal grows until it fits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OutputToRead {
+    /// The output of a failed attempt. If it is too long, its end is shown.
+    Error,
+    /// Help, or an error with its usage. If it is too long, its start is shown.
+    Usage,
+}
+
 impl State {
-    /// Whether the terminal pane gets extra height. It always does while the Code view is open. Otherwise it does
-    /// during an incident, after a failed command, or if the lesson step asks for it, unless the console, the tables or
-    /// any details are shown.
+    /// Whether the terminal pane has its full height. It always does while the Code view is open. Otherwise it does
+    /// during an incident, or if the lesson step asks for it, unless another view needs the room.
     pub fn has_tall_terminals(&self) -> bool {
-        let has_view = self.console_refresh_key().is_some()
-            || self.inspected.is_some()
-            || self.layout.tables
-            || self.layout.detailed;
         let space = self.open_step().map(|step| self.step_staging().space.unwrap_or_else(|| step.default_space()));
-        // After a failed command, the lesson asks the learner to read the error in the terminal.
-        let has_error =
-            self.status.task.as_ref().is_some_and(|task| matches!(task.mistake, Some(Mistake::Failed { .. })));
-        self.shows_code() || (!has_view && (self.is_concealed || has_error || space == Some(Space::Terminal)))
+        self.shows_code() || (!self.has_large_view() && (self.is_concealed || space == Some(Space::Terminal)))
+    }
+
+    /// Whether the terminal pane takes the height of the last command's output.
+    pub fn fits_output(&self) -> bool {
+        self.output_to_read(self.terminals.current).is_some() && !self.has_large_view() && !self.has_tall_terminals()
+    }
+
+    /// Whether the console, the tables or any details are shown.
+    fn has_large_view(&self) -> bool {
+        self.console_refresh_key().is_some() || self.inspected.is_some() || self.layout.tables || self.layout.detailed
+    }
+
+    /// The output that needs room, until the next command or task. A step lays out the output of its own commands.
+    pub fn output_to_read(&self, index: usize) -> Option<OutputToRead> {
+        let terminal = self.terminals.all.get(index)?;
+        let is_own = self.step_state.tasks_done_at_input == Some(self.status.done.len());
+        if is_own && terminal.queue.is_idle() && terminal.buffer.ends_with_usage() {
+            return Some(OutputToRead::Usage);
+        }
+        matches!(self.status.task.as_ref()?.mistake, Some(Mistake::Failed { .. })).then_some(OutputToRead::Error)
+    }
+
+    /// Remembers during which task a command was entered.
+    pub(super) fn note_input(&mut self, action: &Action) {
+        if matches!(action, Action::Line { .. } | Action::Paste { .. } | Action::Run { .. }) {
+            self.step_state.tasks_done_at_input = Some(self.status.done.len());
+        }
     }
 
     /// Whether the timeline is shown. It always is after a rewind. Otherwise the user must have opened it, and no

@@ -13,8 +13,10 @@ const BLOCK_LINES: usize = 50;
 const MAX_BLOCKS: usize = 100;
 /// The approximate number of characters per row in a half-width terminal.
 const HALF_WIDTH: usize = 64;
-/// The number of blocks in which a quoted line is looked for.
+/// The number of blocks in which a quoted line or the last command is looked for.
 const SEARCHED_BLOCKS: usize = 10;
+/// A command that prints at least this many lines of plain error output, and nothing else, has printed its usage or a stack trace.
+const MIN_USAGE_LINES: usize = 8;
 
 /// A group of lines rendered together.
 #[derive(Clone, Debug, Default)]
@@ -70,6 +72,16 @@ impl Buffer {
     /// Whether the last command has just printed a table that does not fit into a half-width terminal.
     pub fn has_wide_table(&self) -> bool {
         self.last_lines().filter_map(Line::table_row).any(|row| row.trim_ascii_end().len() > HALF_WIDTH)
+    }
+
+    /// Whether the last command printed a text that is read from its start: help, or an error with its usage or stack trace.
+    pub fn ends_with_usage(&self) -> bool {
+        let recent = || self.blocks.iter().rev().take(SEARCHED_BLOCKS).flat_map(|block| block.lines.iter().rev());
+        let Some(command) = recent().find(|line| line.is_command()).map(Line::typed) else { return false };
+        let output = || recent().take_while(|line| !line.is_command()).filter(|line| !line.spans.is_empty());
+        let is_plain_error = |line: &Line| line.has_error() && line.warning().is_none();
+        let asks_for_help = matches!(command.split(' ').next(), Some("man" | "help")) || command.contains(" --help");
+        asks_for_help || (output().count() >= MIN_USAGE_LINES && output().all(is_plain_error))
     }
 
     /// The latest line of output that has this text: the number of its block, and its index there.

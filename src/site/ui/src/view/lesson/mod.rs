@@ -102,9 +102,13 @@ fn TextPane(props: &TextPaneProps) -> Html {
         drop(
             pane.toggle_attribute_with_force(OVERFLOW_ATTRIBUTE, pane.scroll_height() > pane.client_height() + PADDING),
         );
-        // Scroll to the selected answer, and to the newest text once a task or question of the step is done.
-        let newest =
-            [".has-begun .step-parts > :last-child", ".has-begun .sentence.is-marked", ".answers label:has(:checked)"];
+        // Scroll to the newest text once a task or question of the step is done, and to the answers of an open question.
+        let newest = [
+            ".has-begun .step-parts > :last-child",
+            ".has-begun .sentence.is-marked",
+            ".answers",
+            ".answers label:has(:checked)",
+        ];
         newest
             .iter()
             .flat_map(|selector| dom::query_all(&pane, selector))

@@ -2,7 +2,7 @@
 
 use crate::{
     messages::msg,
-    model::command::{Part, longest_option, parts, separates_commands},
+    model::command::{Part, longest_unit, parts, separates_commands},
     state::action::Action,
     text::lesson as strings,
     view::kit::{CopyButton, Glyph, use_dispatch},
@@ -42,9 +42,9 @@ pub fn spans(parts: &[Part<'_>]) -> Html {
     parts.iter().enumerate().map(part).collect()
 }
 
-/// The style of the box around a command, which lets CSS shrink the font until the longest option fits.
+/// The style of the box around a command, which lets CSS shrink the font until its longest unit fits.
 pub fn box_style(command: &str) -> String {
-    format!("--longest: {}", longest_option(command).max(1))
+    format!("--longest: {}", longest_unit(command).max(1))
 }
 
 /// A collapsed section with the command's syntax before Kafka 4.2, if that differs.

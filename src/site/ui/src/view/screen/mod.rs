@@ -33,6 +33,7 @@ pub fn screen(state: &State, dispatch: &Callback<Action>) -> Html {
         state.timeline.rewind.is_some().then_some("is-past"),
         state.open_experiment().map(|_| "is-experiment"),
         state.has_tall_terminals().then_some("has-tall-terminals"),
+        state.fits_output().then_some("fits-output"),
         layout.legend.then_some("has-legend"),
     );
     html! {

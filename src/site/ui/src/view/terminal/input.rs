@@ -48,7 +48,7 @@ pub struct InputLineProps {
     pub free_terminal: Option<usize>,
     /// The placeholder of a terminal that is still empty.
     pub hint: Option<&'static str>,
-    /// Scrolls to the prompt. It is called when a line is sent, queued or being typed by the lesson.
+    /// Scrolls to the prompt. It is called when a line is typed, sent or queued.
     pub on_sent: Callback<()>,
     /// The scrolling container.
     pub screen: NodeRef,
@@ -103,7 +103,9 @@ pub fn InputLine(props: &InputLineProps) -> Html {
     }
     let oninput = {
         let (line, choices) = (line.clone(), choices.clone());
+        let show_prompt = props.on_sent.clone();
         Callback::from(move |event: InputEvent| {
+            show_prompt.emit(());
             if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
                 line.set(input.value());
                 choices.set(Vec::new());

@@ -1,13 +1,14 @@
 //! The terminals: each one's output, its input line and its keys.
 
 mod input;
+mod last_output;
 mod output;
 mod queued;
 mod tabs;
 mod tail;
 
 pub use self::tabs::tabbed_terminals;
-use self::{input::InputLine, output::Output, tail::Tail};
+use self::{input::InputLine, last_output::use_last_output, output::Output, tail::Tail};
 use super::kit::{Button, paused_hint, use_dispatch};
 use crate::{
     dom::{self, resize::SizeObserver},
@@ -18,6 +19,7 @@ use crate::{
         Engine, State,
         action::Action,
         input_id,
+        space::OutputToRead,
         subject::Quote,
         terminal::{Lines, Terminal, find_free_terminal},
         terminal_id,
@@ -30,8 +32,10 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// All terminals. They stay mounted while they are hidden, so that they keep their input and their scroll position.
+/// Another lesson gets new ones.
 fn terminals(state: &State, current: usize, is_shown: &dyn Fn(usize) -> bool) -> Html {
     let (all, quote) = (&state.terminals.all, state.quote());
+    let lab = state.lesson.as_deref().unwrap_or_default();
     let hint = match state.task_terminal() {
         _ if state.lesson.is_none() => Some(msg!(terminal_hint_sandbox)),
         task => task.map(|_| msg!(terminal_hint_lesson)),
@@ -39,10 +43,11 @@ fn terminals(state: &State, current: usize, is_shown: &dyn Fn(usize) -> bool) ->
     html! {
         <div class="terminals">
             { for all.iter().enumerate().skip(state.first_terminal()).map(|(index, terminal)| html! {
-                <TerminalView key={index} {index} terminal={terminal.clone()} history={state.terminals.history_of(index).clone()}
+                <TerminalView key={format!("{lab} {index}")} {index} terminal={terminal.clone()} history={state.terminals.history_of(index).clone()}
                     vocabulary={state.vocabulary.clone()} current={index == current} is_shown={is_shown(index)}
                     pause_reason={state.clock.pause_reason} engine={state.engine} free_terminal={find_free_terminal(all, index)}
                     hint={hint.filter(|_| terminal.buffer.completed_lines() == 0 && terminal.queue.is_empty())}
+                    output_to_read={state.output_to_read(index)}
                     quote={quote.clone().filter(|quote| quote.terminal == index)} />
             }) }
         </div>
@@ -62,6 +67,7 @@ struct TerminalViewProps {
     free_terminal: Option<usize>,
     hint: Option<&'static str>,
     quote: Option<Quote>,
+    output_to_read: Option<OutputToRead>,
 }
 
 /// One terminal: its output, its input line, and buttons for the keys that a touch screen lacks.
@@ -85,6 +91,7 @@ fn TerminalView(props: &TerminalViewProps) -> Html {
     });
     use_quote_in_view(&screen, &tail, &props.quote, props.current, &dispatch);
     use_prompt_after_quote(&tail, props.quote.is_some());
+    use_last_output(&screen, &tail, props);
     let onscroll = {
         let tail = tail.clone();
         Callback::from(move |_: Event| tail.handle_scroll())

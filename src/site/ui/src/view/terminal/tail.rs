@@ -28,6 +28,14 @@ impl Tail {
         }
     }
 
+    /// Scrolls to a position, and stays there as if the user had scrolled up.
+    pub fn hold_at(&self, top_px: i32) {
+        if let Some(screen) = self.screen.cast::<Element>() {
+            screen.set_scroll_top(top_px);
+            self.top.set(None);
+        }
+    }
+
     /// Returns to the prompt.
     pub fn resume(&self) {
         self.top.set(Some(0));

@@ -10,11 +10,13 @@ use crate::{
         lesson::run::{box_style, highlighted, highlighted_rest, older_spelling, spans},
     },
 };
-use web_sys::Element;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 /// The id of the blank's input.
 pub const BLANK: &str = "dock-blank";
+/// The id of the card with a complete command.
+pub const CARD: &str = "dock-command";
 
 /// A complete command. `notes` pairs options with explanations. If there are any, a line break follows the program and
 /// each explained option.
@@ -27,7 +29,7 @@ pub fn card(command: &str, notes: &[(String, String)]) -> Html {
     let rows = parts.split_inclusive(|part| matches!(part, Part::Program(_)) || note(part).is_some());
     let row = |row: &[Part<'_>]| html! { <span class="command-row" data-note={row.last().and_then(note)}><span>{ spans(row) }</span></span> };
     html! {
-        <div class="command" ~style={box_style(command)}>
+        <div id={CARD} class="command" ~style={box_style(command)}>
             <CopyButton text={command.to_owned()} label={strings::COPY} class="command-copy" />
             <pre translate="no"><code>if notes.is_empty() { { highlighted(command) } } else { { for rows.map(row) } }</code></pre>
             { older_spelling(command) }
@@ -52,7 +54,8 @@ struct BlankProps {
     run: Callback<()>,
 }
 
-/// A command with an input for its missing part. If the command overflows its box, the input is scrolled into view.
+/// A command with an input for its missing part, which grows with its text. If the command overflows its box, the
+/// input is scrolled into view.
 #[component]
 fn Blank(BlankProps { before, after, run }: &BlankProps) -> Html {
     let form = use_node_ref();
@@ -66,13 +69,18 @@ fn Blank(BlankProps { before, after, run }: &BlankProps) -> Html {
         });
         move || drop(observer)
     });
+    let oninput = |event: InputEvent| {
+        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
+            drop(input.style().set_property("--length", &input.value().chars().count().to_string()));
+        }
+    };
     let onsubmit = run.reform(|event: SubmitEvent| event.prevent_default());
     html! {
         <form ref={form} class="command" ~style={box_style(&format!("{before}{after}"))} {onsubmit}>
             <div translate="no" class="command-gap">
                 <code>{ highlighted(before) }</code>
                 <input id={BLANK} type="text" class="mono" aria-label={msg!(task_blank)} placeholder={msg!(task_blank)}
-                    autocapitalize="off" autocomplete="off" spellcheck="false" />
+                    autocapitalize="off" autocomplete="off" spellcheck="false" {oninput} />
                 <code>{ highlighted_rest(after) }</code>
             </div>
             { older_spelling(&format!("{before}…{after}")) }

@@ -4,7 +4,7 @@
 use super::{
     DockContent, PrimaryButton, Purpose,
     advice::mistake,
-    command::{BLANK, card, input_card, with_blank},
+    command::{BLANK, CARD, card, input_card, with_blank},
     instruction,
 };
 use crate::{
@@ -22,6 +22,7 @@ use crate::{
         lesson::{rich_html, trusted_html},
     },
 };
+use gloo_timers::callback::Timeout;
 use ottla_prose::{Block, CommandHint, Show, TestTask, counts_as_challenge};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -70,7 +71,7 @@ pub fn task(state: &State, piece: &Piece, dispatch: &Callback<Action>) -> DockCo
                 CommandHint::AllBut(..) => msg!(dock_fill_blank),
             });
             match state.step_state.solution == Some(piece.number) {
-                true => full_command(heading, *terminal, command, &caption.notes),
+                true => as_solution(full_command(heading, *terminal, command, &caption.notes)),
                 false => match command_after_edit(state, command, hint) {
                     Some(command) => {
                         save_and_run(full_command(heading, *terminal, command, &[]), piece.number, dispatch)
@@ -205,9 +206,17 @@ fn find_task(
     content
 }
 
+/// Puts a label in the place of "Show the solution", so that a second press there cannot hit another button.
+fn as_solution(mut content: DockContent) -> DockContent {
+    content.secondary.push(html! { <p class="dock-shown">{ msg!(dock_solution_shown) }</p> });
+    content
+}
+
 fn show_solution(number: u32, dispatch: &Callback<Action>) -> Html {
     let show = dispatch.reform(move |_| {
         dom::focus(crate::state::DOCK_BUTTON);
+        // The command is rendered after this action, and advice may push it below the dock's edge.
+        Timeout::new(0, || dom::element(CARD).iter().for_each(|card| dom::scroll_into_view(card))).forget();
         Action::InStep(StepAction::ShowSolution(number))
     });
     html! { <Button label={msg!(dock_show_solution)} class="is-quiet" on={show} /> }
