@@ -2,6 +2,7 @@
 //!
 //! Building the site needs only Rust, and the tests also need npm. The test commands install their other prerequisites.
 mod bench;
+mod binary;
 mod clients;
 mod examples;
 mod package;
@@ -31,6 +32,7 @@ Usage: cargo xtask COMMAND [OPTIONS]
     --watch              Rebuild and reload the page when a source file changes
   build                Build the release site into dist/
     --quick              Make a development build: faster, larger, not compressed
+  ottla [ARGUMENTS]    Build the ottla binary as the tests do, and run it. `cargo ottla` is short for this
   package              Build the archive, the Maven artifact and the Python wheel into target/package/
     --site FOLDER        Include a site that is already built
     --binary PATH        Package a binary that is already built
@@ -45,7 +47,8 @@ Usage: cargo xtask COMMAND [OPTIONS]
   test-e2e [FILES]     Build the site and run the end-to-end tests, or only those in FILES
     --quick              Test a development build
   storyboard LESSON…   Play lessons, and write screenshots of every step to target/storyboard/index.html
-    --all                Play every lesson
+    pages                In place of a lesson: photograph every other kind of page
+    --all                Play every lesson, and photograph the pages
     --wide, --phone      Use 1920x1080 in the dark theme, or a phone, instead of 1366x650
   screenshot           Regenerate the README's picture, www/screenshot.png
     --quick              Use a development build
@@ -112,17 +115,24 @@ const COMMANDS: [(&str, &[&str], bool); 16] = [
 
 fn main() -> ExitCode {
     let args: Vec<String> = env::args().skip(1).collect();
-    if args.iter().any(|arg| matches!(arg.as_str(), "--help" | "-h")) || args.first().is_some_and(|arg| arg == "help") {
+    run(&args).unwrap_or_else(|error| {
+        eprintln!("{error}");
+        ExitCode::FAILURE
+    })
+}
+
+fn run(args: &[String]) -> Result<ExitCode> {
+    let command = args.first().map(String::as_str);
+    if command == Some("ottla") {
+        return binary::run(&args[1..]);
+    }
+    if command == Some("help") || args.iter().any(|arg| matches!(arg.as_str(), "--help" | "-h")) {
         print!("{USAGE}");
-        return ExitCode::SUCCESS;
+    } else {
+        validate(args)?;
+        dispatch(args)?;
     }
-    match validate(&args).and_then(|()| dispatch(&args)) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            eprintln!("{error}");
-            ExitCode::FAILURE
-        }
-    }
+    Ok(ExitCode::SUCCESS)
 }
 
 /// Rejects unknown commands, options and arguments.

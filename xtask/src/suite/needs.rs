@@ -2,7 +2,7 @@
 use std::{collections::BTreeSet, path::Path};
 
 use crate::{
-    clients,
+    binary, clients,
     process::{Result, cargo, run},
     scripts, setup,
     site::{self, Profile},
@@ -46,8 +46,7 @@ impl Need {
             Need::Clients => clients::install(),
             Need::Linters => scripts::install_linters(),
             Need::SemverChecks => super::api::install_checker(),
-            // `cargo build` would compile the engine again, because the tests enable other features of its dependencies.
-            Need::Binary => run("test build", &mut cargo(&["test", "--workspace", "--locked", "--quiet", "--no-run"])),
+            Need::Binary => binary::build(),
             Need::ReleaseBinary => {
                 run("release build", &mut cargo(&["build", "--locked", "--release", "--package", "ottla-native"]))
             }
