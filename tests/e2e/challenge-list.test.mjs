@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { CHALLENGES } from './challenge.mjs';
 import { retry } from './retry.mjs';
-import { WIDE, looks, open, shot, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, WIDE, looks, open, shot, useSite, violations } from './site.mjs';
 import { inScrollback, type } from './terminal.mjs';
 
 useSite({ prefix: '/some/path/' });
@@ -75,7 +75,7 @@ test('the header, the progress page and search lead to the list', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('offline, a running challenge leads to the list, and its row and Back return to the same lab', async (t) => {
+test('offline, a running challenge leads to the list, and its row and Back return to the same lab', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: '#/lesson/challenge-producers/7', serviceWorkers: 'allow' });
   await page.waitForFunction(() => navigator.serviceWorker.controller);
   await page.context().setOffline(true);

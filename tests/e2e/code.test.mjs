@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { editorOf, line, paste, press, resultsOf, sourceOf, testUnderFaults } from './code.mjs';
 import { dockButton, predict, stepMenu, viewMenu } from './controls.mjs';
 import { retry } from './retry.mjs';
-import { ONLY_PYTHON, ONLY_WHOLE, open, shot, useSite, violations } from './site.mjs';
+import { ONLY_PYTHON, open, shot, useSite, violations } from './site.mjs';
 import { type } from './terminal.mjs';
 
 useSite();
@@ -18,7 +18,7 @@ async function isInView(page, codeLine) {
   return box.y >= frame.y && box.y + box.height <= frame.y + frame.height;
 }
 
-test('a learner opens a run that lost a record, moves the commit, and passes the test', ONLY_WHOLE, async (t) => {
+test('a learner opens a run that lost a record, moves the commit, and passes the test', ONLY_PYTHON, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/python-commit' });
   const [editor, results] = [editorOf(page), resultsOf(page)];
   await retry(async () => assert.ok(await isInView(page, line(page, 'consumer.commit')), 'the line that the step quotes is in view'));

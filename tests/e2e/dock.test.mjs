@@ -136,7 +136,7 @@ for (const [size] of looks(SIZES, 'laptop')) {
   });
 }
 
-test('with a keyboard, the first lesson needs Enter for each task, and few other keys', async (t) => {
+test('with a keyboard, the first lesson needs Enter for each task, and few other keys', ONLY_WHOLE, async (t) => {
   const { page } = await lesson(t, 'first-records', 'laptop');
   const isFocused = (selector) => page.evaluate((selector) => document.activeElement.matches(selector), selector);
   await page.locator('#dock-button').waitFor();
@@ -222,7 +222,7 @@ test('a corrected command that is typed undoes the refused one, and an inspectio
   assert.deepEqual(errors, []);
 });
 
-test('a task\'s command that is typed into a busy terminal waits for a prompt', async (t) => {
+test('a task\'s command that is typed into a busy terminal waits for a prompt', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { viewport: { width: 1366, height: 650 } });
   await type(page, 1, 'sleep 1000');
   await page.getByRole('button', { name: /^Stop/ }).first().waitFor();
@@ -232,7 +232,7 @@ test('a task\'s command that is typed into a busy terminal waits for a prompt', 
   assert.deepEqual(errors, []);
 });
 
-test('a corrected command of several lines that is pasted undoes the refused one', async (t) => {
+test('a corrected command of several lines that is pasted undoes the refused one', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { viewport: { width: 1366, height: 650 } });
   await type(page, 1, 'kafka-topics.sh --bootstrap-server localhost:9092 --create --topic greetings --partitions 2');
   await dockButton(page, 'Undo and run again').waitFor();

@@ -71,7 +71,7 @@ test('the theme attribute works when third-party storage is blocked', ONLY_WHOLE
   assert.deepEqual(errors, []);
 });
 
-test('a run stands in a blog, at its moment', async (t) => {
+test('a run stands in a blog, at its moment', ONLY_WHOLE, async (t) => {
   const { page, frame, errors } = await read(t);
   await type(frame, 1, `echo look; ${CREATE}`);
   await topic(frame, 'greetings').waitFor();

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { Search } from '../../www/search/search.js';
 import { editorOf, line, press } from './code.mjs';
-import { DIST, NARROW, ONLY_PYTHON, built, open, shot, useSite, violations } from './site.mjs';
+import { DIST, NARROW, ONLY_PYTHON, ONLY_WHOLE, built, open, shot, useSite, violations } from './site.mjs';
 
 useSite({ prefix: '/some/path/' });
 
@@ -53,7 +53,7 @@ test('the lesson picker leads to the chapter and its Maven project', async (t) =
   for (const [path, { text }] of Object.entries(files)) assert.equal(text, await source(path.replace('ottla-java', 'project')));
 });
 
-test('the front page and search lead to the exercises offline', async (t) => {
+test('the front page and search lead to the exercises offline', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: '', ready: false, serviceWorkers: 'allow', reducedMotion: 'reduce' });
   await page.waitForFunction(() => navigator.serviceWorker.controller);
   await page.context().setOffline(true);

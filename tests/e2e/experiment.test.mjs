@@ -46,7 +46,7 @@ test('each change runs the scenario again, and the address keeps the values', as
   assert.deepEqual(errors, []);
 });
 
-test('a plot has a run for each value, and a stale run is cancelled', async (t) => {
+test('a plot has a run for each value, and a stale run is cancelled', ONLY_WHOLE, async (t) => {
   // Records which runs finish.
   const prepare = (page) => page.addInitScript(() => {
     globalThis.finished = [];

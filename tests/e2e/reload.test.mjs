@@ -44,7 +44,7 @@ test('a long replay shows its progress, and after Skip the programs start again'
   assert.deepEqual([await page.locator('.notice').count(), errors], [0, []]);
 });
 
-test('a killed worker and its Restart button survive a reload and appear in a link', async (t) => {
+test('a killed worker and its Restart button survive a reload and appear in a link', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox', viewport: LAPTOP });
   await type(page, 1, 'connect-distributed.sh config/connect-distributed.properties');
   await advance(page, 8_000);

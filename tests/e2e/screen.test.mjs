@@ -91,7 +91,7 @@ test('on a phone, each task of the first lesson is in view', ONLY_WHOLE, async (
   assert.ok(tasks >= 4);
 });
 
-test('the terminal gets the room while a step is about its output', async (t) => {
+test('the terminal gets the room while a step is about its output', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: '#/lesson/record-too-large', viewport: LAPTOP });
   const height = async () => (await page.locator('.pane-terminals').boundingBox()).height;
   await hasBrokers(page);

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { Search } from '../../www/search/search.js';
 import { retry } from './retry.mjs';
-import { DIST, built, open, useSite } from './site.mjs';
+import { DIST, ONLY_WHOLE, built, open, useSite } from './site.mjs';
 import { sees, type } from './terminal.mjs';
 
 useSite({ prefix: '/some/path/' });
@@ -204,7 +204,7 @@ test('in the lab, / is text in a terminal and the Search button opens search', a
   await page.getByRole('dialog', { name: 'Search' }).waitFor({ state: 'hidden' });
 });
 
-test('after a visit to the front page, search and the glossary work offline', async (t) => {
+test('after a visit to the front page, search and the glossary work offline', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: '', ready: false, serviceWorkers: 'allow', reducedMotion: 'reduce' });
   await page.waitForFunction(() => navigator.serviceWorker.controller);
   await page.context().setOffline(true);

@@ -60,7 +60,7 @@ test('the scene follows a client through TLS, SASL and the authorizer, and names
   assert.deepEqual(errors, []);
 });
 
-test('a step draws only the checks and the ACLs that it is about, for its actor', async (t) => {
+test('a step draws only the checks and the ACLs that it is about, for its actor', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/security-acls' });
   await shows(page, '.gate h4', /^TLS\|SASL\|Authorizer$/);
   assert.equal(await page.locator('.acls, .broker-listeners, .listener-lane').count(), 0);

@@ -16,7 +16,7 @@ const place = (page, name) => page.locator(`.stage [data-place~="${name}"]`);
 /// Runs the next command of the open step.
 const run = (page) => page.locator('#dock-button[data-purpose=run]').click();
 
-test('a writer that is refused says so itself, also when it has ended of it', async (t) => {
+test('a writer that is refused says so itself, also when it has ended of it', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/fencing' });
   await hasBrokers(page);
   await learn(page, { until: 'Resume the zombie' });

@@ -5,11 +5,12 @@ import { test } from 'node:test';
 import { listed } from './learner.mjs';
 import { inspectScreen } from './sight.mjs';
 import { WHOLE, open, useSite } from './site.mjs';
+import { PAGES, recordPages } from './storyboard-pages.mjs';
 import { record, writePage } from './storyboard.mjs';
 
 useSite();
 
-const SAMPLE = ['first-records', 'log-between', 'acks'];
+const SAMPLE = ['acks', PAGES];
 const { STORYBOARD = '', STORYBOARD_SIZE = 'laptop' } = process.env;
 const SIZES = {
   laptop: { viewport: { width: 1366, height: 650 } },
@@ -19,14 +20,15 @@ const SIZES = {
 
 test('each step shows its action and its subject', { concurrency: 2 }, async (t) => {
   const { page } = await open(t);
-  const course = await listed(page);
+  const course = [...await listed(page), PAGES];
   await page.close();
   const usual = WHOLE ? course : SAMPLE;
   const lessons = STORYBOARD ? STORYBOARD.split(',') : usual;
   assert.deepEqual(lessons.filter((lesson) => !course.includes(lesson)), [], 'these are not lessons with steps');
   await Promise.all(lessons.map((lesson) => t.test(lesson, async (t) => {
-    const { page, errors } = await open(t, { path: `#/lesson/${lesson}`, reducedMotion: 'reduce', ...SIZES[STORYBOARD_SIZE] });
-    const frames = await record(page, lesson, STORYBOARD_SIZE === 'phone' ? 'touch' : 'mouse');
+    const start = lesson === PAGES ? { path: 'icon.svg', ready: false } : { path: `#/lesson/${lesson}` };
+    const { page, errors, url } = await open(t, { ...start, reducedMotion: 'reduce', ...SIZES[STORYBOARD_SIZE] });
+    const frames = lesson === PAGES ? await recordPages(t, page, url) : await record(page, lesson, STORYBOARD_SIZE === 'phone' ? 'touch' : 'mouse');
     await writePage();
     // What lasts over several frames is listed for the first of them.
     const listing = (key) => frames.flatMap((frame, index) => frame[key]

@@ -94,7 +94,7 @@ test('the newest of many records and the axis stay in view, and no label is cros
   assert.deepEqual([await crossedLabels(page), errors], [[], []]);
 });
 
-test('a lesson draws its actor and only the topics of its step, without controls', async (t) => {
+test('a lesson draws its actor and only the topics of its step, without controls', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/streams-word-count', viewport: { width: 1366, height: 650 } });
   const topics = () => page.locator('.tier-head code').allTextContents();
   await shows(page, place('actor:word-counter'), /Word counter Not started/);

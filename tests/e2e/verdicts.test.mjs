@@ -27,7 +27,7 @@ test('a refusal states the difference, and its advice works', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a result has the numbers of the run, also after a reload', async (t) => {
+test('a result has the numbers of the run, also after a reload', ONLY_WHOLE, async (t) => {
   const { page } = await open(t);
   await firstStep(page);
   await type(page, 1, 'seq 5 | kcat -b localhost:9092 -P -t greetings');

@@ -1,5 +1,5 @@
 //! The tests that run in a browser.
-use std::process::Command;
+use std::{fs, process::Command};
 
 use super::needs::{self, Need};
 use crate::{
@@ -11,6 +11,8 @@ use crate::{
 
 /// Overrides the timeout in `package.json` for runs that may play every lesson in one test.
 const WHOLE_COURSE_TIMEOUT: &str = "--test-timeout=7200000";
+/// The storyboard of the pages that are not lessons, which include those of `ottla serve`.
+const PAGES: &str = "pages";
 
 /// Provides the tools and runs the root package's tests in Chromium. `options` are passed to cargo.
 pub fn wasm_command(options: &[&str]) -> Result<()> {
@@ -26,7 +28,7 @@ pub fn end_to_end_command(profile: Profile, files: &[String]) -> Result<()> {
     if runs("live") {
         Need::Clients.provide()?;
     }
-    if runs("live") || runs("console-serve") {
+    if runs("live") || runs("console-serve") || runs("storyboard") {
         Need::Binary.provide()?;
     }
     run("end-to-end tests", npm_test(profile).args(files))
@@ -36,10 +38,13 @@ pub fn end_to_end_command(profile: Profile, files: &[String]) -> Result<()> {
 pub fn storyboard(lessons: &[&str], size: &str) -> Result<()> {
     let ids: Vec<&str> =
         lessons.iter().map(|lesson| lesson.trim_start_matches("lessons/").trim_end_matches(".md")).collect();
-    if let Some(id) = ids.iter().find(|id| !root().join(format!("lessons/{id}.md")).is_file()) {
+    if let Some(id) = ids.iter().find(|id| **id != PAGES && !root().join(format!("lessons/{id}.md")).is_file()) {
         return Err(format!("There is no lesson `{id}`: lessons/{id}.md does not exist.").into());
     }
     needs::provide_all(&[Need::Chromium, Need::NodePackages])?;
+    if ids.is_empty() || ids.contains(&PAGES) {
+        Need::Binary.provide()?;
+    }
     site::build(Profile::Page)?;
     let mut npm = npm_test(Profile::Page);
     npm.args([WHOLE_COURSE_TIMEOUT, "storyboard.test.mjs"])
@@ -65,6 +70,18 @@ pub(super) fn wasm(options: &[&str]) -> Result<()> {
 
 pub(super) fn end_to_end() -> Result<()> {
     run("end-to-end tests", &mut npm_test(Profile::Release))
+}
+
+/// Runs the files with tests that `end_to_end` skips for lack of the interpreter.
+pub(super) fn end_to_end_with_python() -> Result<()> {
+    let mut npm = npm_test(Profile::Release);
+    for entry in fs::read_dir(setup::end_to_end_dir())? {
+        let path = entry?.path();
+        if path.to_string_lossy().ends_with(".test.mjs") && fs::read_to_string(&path)?.contains("_PYTHON") {
+            npm.arg(path);
+        }
+    }
+    run("end-to-end tests with Python", &mut npm)
 }
 
 pub(super) fn end_to_end_in_full() -> Result<()> {

@@ -1,5 +1,5 @@
 //! The stages of `cargo xtask test`, in the order in which they run.
-use std::{fs, process::Command};
+use std::process::Command;
 
 use super::{Stage, api, browser, needs::Need::*, verdicts};
 use crate::{
@@ -8,7 +8,7 @@ use crate::{
     scripts, site, tidy,
 };
 
-/// The stages that gate a merge.
+/// The stages of `.ci/run`.
 pub const CI: &[Stage] = &[
     Stage {
         name: "fmt",
@@ -33,7 +33,7 @@ pub const CI: &[Stage] = &[
     Stage { name: "scripts", about: "ruff, mypy and ShellCheck", needs: &[Clients, Linters], check: scripts::lint },
     Stage {
         name: "lessons",
-        about: "The full check of four lessons, with commands, faults and code, and of the challenges",
+        about: "The full check of one lesson and one challenge",
         needs: &[Binary],
         check: sample_lessons,
     },
@@ -49,18 +49,6 @@ pub const CI: &[Stage] = &[
         about: "The pytest and Kafka Streams examples",
         needs: &[ExampleTools, Binary],
         check: || examples::check(&["pytest", "streams"]),
-    },
-    Stage {
-        name: "streams-samples",
-        about: "The Java of the Streams samples: lints and mvn package",
-        needs: &[ExampleTools],
-        check: || streams_oracle("lint"),
-    },
-    Stage {
-        name: "exercises",
-        about: "One Java exercise under ottla test: its starter fails and its solution passes",
-        needs: &[ExampleTools, Binary],
-        check: || python_suite("exercises", &["exercise/listener"]),
     },
     Stage {
         name: "applications-python",
@@ -91,6 +79,12 @@ pub const SLOW: &[Stage] = &[
         check: || browser::wasm(&[]),
     },
     Stage {
+        name: "e2e-python",
+        about: "The main end-to-end tests that run Python, on the release site",
+        needs: &[Chromium, NodePackages, Site],
+        check: browser::end_to_end_with_python,
+    },
+    Stage {
         name: "e2e-all",
         about: "Every end-to-end variant, every lesson in Chromium, and WebKitGTK",
         needs: &[Chromium, Firefox, WebKit, NodePackages, Clients, Binary, Site],
@@ -119,6 +113,18 @@ pub const SLOW: &[Stage] = &[
         about: "The lessons' Python and Java solutions on ottla serve and Apache Kafka",
         needs: &[Clients, Binary],
         check: clients::solutions::check_on_ottla_and_kafka,
+    },
+    Stage {
+        name: "streams-samples",
+        about: "The Java of the Streams samples: lints and mvn package",
+        needs: &[ExampleTools],
+        check: || streams_oracle("lint"),
+    },
+    Stage {
+        name: "exercises",
+        about: "One Java exercise under ottla test: its starter fails and its solution passes",
+        needs: &[ExampleTools, Binary],
+        check: || python_suite("exercises", &["exercise/listener"]),
     },
     Stage {
         name: "exercises-all",
@@ -195,30 +201,14 @@ fn clippy() -> Result<()> {
     let lint = |what, args: &[&str]| {
         run(what, cargo(&["clippy", "--locked", "--all-targets"]).args(args).args(["--", "-D", "warnings"]))
     };
-    let browser_code = ["--target", WASM, "-p", "ottla", "-p", "ottla-window", "-p", "ottla-worker"];
+    // Only these crates have code for wasm alone. Without `--no-deps`, the engine would be linted a second time.
+    let browser_code = ["--no-deps", "--target", WASM, "-p", "ottla", "-p", "ottla-window", "-p", "ottla-worker"];
     lint("native lints", &["--workspace"]).and(lint("wasm lints", &browser_code))
 }
 
+/// `cargo test` has already played every lesson and challenge with `--quick`. This covers the rest of the checker.
 fn sample_lessons() -> Result<()> {
-    let mut files =
-        Vec::from(["first-records", "broker-dies", "groups", "python-commit"].map(|id| format!("lessons/{id}.md")));
-    files.extend(challenges()?);
-    ottla("debug", &format!("{LESSON_CHECK} --runs 10 {}", files.join(" ")))
-}
-
-/// The lesson files that have a `[challenge]` table, except for those that include `shared/shop.toml`, whose checks take too long for CI.
-fn challenges() -> Result<Vec<String>> {
-    let mut files = Vec::new();
-    for entry in fs::read_dir(root().join("lessons"))? {
-        let file = format!("lessons/{}", entry?.file_name().display());
-        let text = if file.ends_with(".md") { fs::read_to_string(root().join(&file))? } else { continue };
-        let has = |line| text.lines().any(|found| found == line);
-        if has("[challenge]") && !has(r#"include = "shared/shop.toml""#) {
-            files.push(file);
-        }
-    }
-    files.sort();
-    if files.is_empty() { Err("no lesson has a [challenge] table".into()) } else { Ok(files) }
+    ottla("debug", &format!("{LESSON_CHECK} lessons/first-records.md lessons/challenge-producers.md"))
 }
 
 fn simulation() -> Result<()> {
