@@ -1,9 +1,9 @@
 name: CI
 
 on:
-  push:
-    branches: [main]
   pull_request:
+  # For a push to main or a tag, `pages.yml` and `release.yml` run these jobs before they publish.
+  workflow_call:
 
 permissions:
   contents: read
@@ -14,21 +14,16 @@ concurrency:
 
 jobs:
   test:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 120
-    # The tests install Debian's browsers, which Ubuntu has only as snaps.
-    container:
-      image: rust:1-bookworm
-      options: --init --shm-size=2g
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@v5
-        with:
-          node-version: 22
-      - name: Test
-        # Firefox and git refuse folders that another user owns.
-        run: |
-          chown "$(id -u)" "$HOME" . .git
-          .ci/run
+    strategy:
+      fail-fast: false
+      matrix:
+        # The stages of one job share a build.
+        include:
+          - stages: fmt tidy clippy javascript scripts
+          - stages: rust lessons simulation clients examples applications-python
+          - stages: e2e e2e-python
+          - stages: api
+          - stages: wasm
+    uses: ./.github/workflows/stages.yml
+    with:
+      stages: ${{ matrix.stages }}

@@ -11,6 +11,11 @@ concurrency:
   group: pages
 
 jobs:
+  test:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/ci.yml
+
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -21,19 +26,19 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/configure-pages@v5
+      - uses: actions/configure-pages@v6
         id: pages
       - run: rustup install --no-self-update
       - run: cargo xtask build
         env:
           OTTLA_SITE_URL: ${{ steps.pages.outputs.base_url }}
           OTTLA_DOWNLOAD_URL: ${{ vars.OTTLA_DOWNLOAD_URL }}
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
   deploy:
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-24.04
     permissions:
       pages: write
@@ -42,5 +47,5 @@ jobs:
       name: github-pages
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5
         id: deploy

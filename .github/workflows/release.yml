@@ -12,6 +12,9 @@ defaults:
     shell: bash
 
 jobs:
+  test:
+    uses: ./.github/workflows/ci.yml
+
   site:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -66,7 +69,7 @@ jobs:
           path: target/package/*
 
   draft:
-    needs: binary
+    needs: [test, binary]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

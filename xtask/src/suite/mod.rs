@@ -126,6 +126,22 @@ mod tests {
     }
 
     #[test]
+    fn the_github_workflows_run_every_stage_once() {
+        let stages_of = |file: &str| -> Vec<&str> {
+            let text = std::fs::read_to_string(crate::process::root().join(".github/workflows").join(file)).unwrap();
+            let lists = text.lines().filter_map(|line| line.trim().strip_prefix("- stages: "));
+            lists.flat_map(|list| names(list).unwrap()).collect()
+        };
+        let (gate, weekly) = (stages_of("ci.yml"), stages_of("weekly.yml"));
+        for name in CI.iter().map(|stage| stage.name).chain(["api", "wasm", "e2e-python"]) {
+            assert!(gate.contains(&name), "ci.yml lacks {name}");
+        }
+        for name in names("--all").unwrap() {
+            assert_eq!(gate.iter().chain(&weekly).filter(|other| **other == name).count(), 1, "{name}");
+        }
+    }
+
+    #[test]
     fn a_failure_does_not_stop_the_other_stages() {
         let stage = |name, needs, check| Stage { name, about: "", needs, check };
         let stages = [

@@ -1,0 +1,26 @@
+name: Weekly
+
+on:
+  schedule:
+    - cron: '17 3 * * 1'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        # The stages of one job share a build.
+        include:
+          - stages: e2e-all
+          - stages: lessons-all verdicts
+          - stages: simulation-all simulation-streams simulation-connect mutations
+          - stages: export solutions examples-all streams-samples streams-oracle kills
+          - stages: exercises exercises-all applications
+          - stages: packages installs
+    uses: ./.github/workflows/stages.yml
+    with:
+      stages: ${{ matrix.stages }}
