@@ -1,6 +1,7 @@
 // The terminal, the dock and the text make room for what the learner has to read, and a lesson starts with its own terminals.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { dockButton } from './controls.mjs';
 import { learn } from './learner.mjs';
 import { retry } from './retry.mjs';
 import { inspectScreen } from './sight.mjs';
@@ -73,14 +74,14 @@ test('a command does not break inside a setting, and its blank shows a long answ
   await shot(page, 'panes-blank');
 });
 
-test('a short phone shows the solution after a mistake, and all answers of a question', ONLY_WHOLE, async (t) => {
+test('a short phone offers a long command as the solution, and shows all of it and all answers of a question', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: '#/lesson/streams-windows', ...SHORT_PHONE });
   await learn(page, { by: 'touch', insists: false, until: 'Count requests in a window' });
   await type(page, 2, 'kafka-console-producer.sh --nope');
   await page.locator('.advice').waitFor();
   const restartPlace = () => page.locator('.dock').getByRole('button', { name: 'Restart step' }).boundingBox();
   const before = await restartPlace();
-  await page.getByRole('button', { name: 'Show the solution' }).tap();
+  await dockButton(page, 'Show the solution').tap();
   await isInSight(page.locator('.dock .command pre'));
   await shot(page, 'panes-solution');
   assert.deepEqual(await restartPlace(), before);

@@ -22,6 +22,8 @@ pub enum Purpose {
     Save,
     /// It focuses the terminal, in which the learner has to type the command.
     Type,
+    /// It shows the command that the learner could type.
+    Solution,
     /// It stops the program for which a command is waiting.
     Stop,
     /// It skips to the result.
@@ -44,6 +46,7 @@ impl Purpose {
             Self::Run => "run",
             Self::Save => "save",
             Self::Type => "type",
+            Self::Solution => "solution",
             Self::Stop => "stop",
             Self::Skip => "skip",
             Self::Undo => "undo",

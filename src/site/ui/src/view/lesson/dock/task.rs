@@ -28,6 +28,9 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+/// The longest command that a task asks the learner to type on a touch screen.
+const MAX_TOUCH_COMMAND_BYTES: usize = 120;
+
 /// The dock's content for a task.
 pub fn task(state: &State, piece: &Piece, dispatch: &Callback<Action>) -> DockContent {
     let caption = state.staging.tasks.get(piece.number as usize).cloned().unwrap_or_default();
@@ -76,7 +79,11 @@ pub fn task(state: &State, piece: &Piece, dispatch: &Callback<Action>) -> DockCo
                     Some(command) => {
                         save_and_run(full_command(heading, *terminal, command, &[]), piece.number, dispatch)
                     }
-                    None => find_task(state, heading, (piece.number, actual_terminal(*terminal)), hint, dispatch),
+                    None => {
+                        let content =
+                            find_task(state, heading, (piece.number, actual_terminal(*terminal)), hint, dispatch);
+                        offer_solution(content, piece.number, command, dispatch)
+                    }
                 },
             }
         }
@@ -171,7 +178,7 @@ fn find_task(
     hint: &CommandHint,
     dispatch: &Callback<Action>,
 ) -> DockContent {
-    let mut content = match hint {
+    match hint {
         CommandHint::AllBut(before, after) | CommandHint::Blank { before, after, .. } => {
             let around = (before.clone(), after.clone());
             let command = move || format!("{}{}{}", around.0, blank().unwrap_or_default(), around.1);
@@ -201,8 +208,18 @@ fn find_task(
             let label = if is_in_console { msg!(dock_type_instead) } else { msg!(dock_type_command) };
             DockContent::new(heading, PrimaryButton::new(Purpose::Type, label, focus_terminal.into()))
         }
-    };
-    content.secondary.push(show_solution(number, dispatch));
+    }
+}
+
+/// Adds "Show the solution". It is the main button if the learner would otherwise have to type a long command by touch.
+fn offer_solution(mut content: DockContent, number: u32, command: &str, dispatch: &Callback<Action>) -> DockContent {
+    if content.primary.purpose == Purpose::Type && command.len() > MAX_TOUCH_COMMAND_BYTES && dom::is_touch_screen() {
+        let show = PrimaryButton::new(Purpose::Solution, msg!(dock_show_solution), on_show_solution(number, dispatch));
+        let on = std::mem::replace(&mut content.primary, show).on.reform(|_| ());
+        content.secondary.push(html! { <Button label={msg!(dock_type_myself)} class="is-quiet" {on} /> });
+    } else {
+        content.secondary.push(show_solution(number, dispatch));
+    }
     content
 }
 
@@ -213,13 +230,17 @@ fn as_solution(mut content: DockContent) -> DockContent {
 }
 
 fn show_solution(number: u32, dispatch: &Callback<Action>) -> Html {
-    let show = dispatch.reform(move |_| {
+    let on = on_show_solution(number, dispatch).reform(|_| ());
+    html! { <Button label={msg!(dock_show_solution)} class="is-quiet" {on} /> }
+}
+
+fn on_show_solution(number: u32, dispatch: &Callback<Action>) -> Callback<()> {
+    dispatch.reform(move |()| {
         dom::focus(crate::state::DOCK_BUTTON);
         // The command is rendered after this action, and advice may push it below the dock's edge.
         Timeout::new(0, || dom::element(CARD).iter().for_each(|card| dom::scroll_into_view(card))).forget();
         Action::InStep(StepAction::ShowSolution(number))
-    });
-    html! { <Button label={msg!(dock_show_solution)} class="is-quiet" on={show} /> }
+    })
 }
 
 /// The `COMMAND` of a solution of the form `EDIT; COMMAND`, in a step that opens a file. The learner makes the edit in
