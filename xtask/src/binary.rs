@@ -1,16 +1,15 @@
-//! `cargo ottla`: builds the `ottla` binary from the crates that `cargo test --workspace` compiles, and runs it.
+//! `cargo ottla`: runs the `ottla` binary that `cargo test --workspace` builds.
 //!
 //! `cargo run -p ottla-native` selects other features of shared dependencies, so it compiles the whole engine again.
 use std::process::{Command, ExitCode, Stdio};
 
-use crate::process::{Result, cargo, executable};
+use crate::process::{self, Result, cargo, executable};
 
 /// Builds `target/debug/ottla`.
 pub fn build() -> Result<()> {
-    // Cargo enables the features of dev-dependencies only for a target that may use them, and examples are the cheapest.
-    let mut command = cargo(&["build", "--locked", "--workspace", "--bin", "ottla", "--examples"]);
-    let status = command.stdin(Stdio::null()).status()?;
-    if status.success() { Ok(()) } else { Err(format!("{command:?}: {status}").into()) }
+    // Even with `--workspace`, fewer targets give some dependencies other features or flags, and the engine another build.
+    let mut command = cargo(&["test", "--workspace", "--locked", "--quiet", "--no-run"]);
+    process::run("test build", command.stdin(Stdio::null()))
 }
 
 /// Runs the binary in the current folder, and returns its exit status.
