@@ -52,10 +52,11 @@ test('the diagram and the console translate no name or record, and a poll keeps 
   await page.locator('.stage .record').first().click();
   await translations(page);
   await viewMenu(page, 'Console');
-  await button(page, 'Consumer groups').click();
-  await button(page, 'herons').click();
-  await shows(page, 'zebras-0');
-  await translations(page);
+  for (const [name, text] of [['Overview', 'herons'], ['Topics', 'herons'], ['Consumer groups', 'zebras'], ['herons', 'zebras-0'], ['Members', 'zebras: 0']]) {
+    await button(page, name).click();
+    await shows(page, text);
+    await translations(page);
+  }
   await openTopic(page, 'zebras');
   await consoleOf(page).getByRole('row', { name: 'walrus' }).click();
   const label = await button(page, 'Topics').locator('font').first().elementHandle();

@@ -44,7 +44,7 @@ export function connectorsView(page) {
     const columns = [t('name'), t('connector-type'), t('connector-class'), t('state'), t('tab-tasks'), t('connect-cluster')];
     const table = limitedList(columns, found, ({ cluster, connector }) => [
       link(page, ['connector', cluster.name, connector.name], verbatim(name(connector.name))), connector.kind, verbatim(name(connector.class.split('.').at(-1) ?? '')),
-      state(connector.status), taskSummary(connector), name(cluster.name),
+      state(connector.status), taskSummary(connector), verbatim(name(cluster.name)),
     ], 'is-connectors');
     if (connect.length === 0) patch(body, empty(t('no-workers'), t('no-workers-text')));
     else if (all.length === 0) patch(body, empty(t('no-connectors'), t('no-connectors-text')));

@@ -49,7 +49,7 @@ export function groupsView(page) {
     const groups = cluster.groups.filter(({ id }) => id.toLowerCase().includes(search.value.trim().toLowerCase()));
     const columns = [t('group-id'), t('group-type'), t('state'), t('members'), t('section-topics'), t('lag'), t('lag-history')];
     patch(body, groups.length === 0 ? empty(t('no-groups'), t('no-groups-text')) : limitedList(columns, groups, (group) => [
-      groupLink(page, group.id), group.kind, group.state, number(group.members), Object.keys(group.topics).join(', '), lagCell(page, group),
+      groupLink(page, group.id), group.kind, group.state, number(group.members), verbatim(Object.keys(group.topics).join(', ')), lagCell(page, group),
       lagPlot(page, group.history, group.id),
     ], 'has-plot is-groups'));
   };

@@ -75,7 +75,7 @@ export function subjectsView(page) {
 const versionsTable = (page, id, { versions }, shown) => limitedList([t('version'), t('schema-id'), t('schema-name'), t('fields')], [...versions].reverse(), (each) => [
   [h('button', { class: 'link', 'aria-current': each === shown && 'true', onclick: () => page.go('subject', id, String(each.version)) },
     t('version-title', { version: String(each.version) })), each.is_deleted && h('span', { class: 'badge' }, t('version-deleted'))],
-  String(each.id), name(each.schema.name), number(each.schema.fields.length),
+  String(each.id), verbatim(name(each.schema.name)), number(each.schema.fields.length),
 ], 'is-versions');
 
 /** @param {VersionRow} version */

@@ -1,5 +1,5 @@
 // The list of topics, and the form that creates one.
-import { h, patch } from '../shared/dom.js';
+import { h, patch, verbatim } from '../shared/dom.js';
 import { option } from '../shared/quote.js';
 import { tool } from './commands.js';
 import { bytes, number, visible } from './format.js';
@@ -37,7 +37,7 @@ export function topicsView(page) {
     cells: (topic) => [
       h('strong', { translate: 'no' }, topic.name), [partitionsCell(topic), h('small', {}, ` ${t('partitions')}`)], number(topic.replication_factor),
       [number(topic.messages), h('small', {}, ` ${t('messages')}`)], number(topic.messages_per_second), bytes(topic.size_bytes),
-      visible(groupsOf(page.cluster, topic.name).map(({ id }) => id).join(', ')),
+      verbatim(visible(groupsOf(page.cluster, topic.name).map(({ id }) => id).join(', '))),
     ],
   });
   const update = () => {
