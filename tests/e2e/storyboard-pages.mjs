@@ -81,7 +81,11 @@ async function startServer(t) {
   const server = spawn(OTTLA, options, { stdio: ['pipe', 'pipe', 'inherit'] });
   t.after(() => server.kill());
   const [line] = await once(createInterface(server.stdout), 'line');
-  return JSON.parse(line).console;
+  const { console: url, bootstrap_servers: servers } = JSON.parse(line);
+  // Without a topic, the live page only waits for a client.
+  const body = JSON.stringify({ since: 0, input: { line: `seq 5 | kcat -P -b ${servers} -t orders` } });
+  await fetch(`${url}api/terminal`, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body });
+  return url;
 }
 
 /**
