@@ -51,12 +51,6 @@ pub const CI: &[Stage] = &[
         check: || examples::check(&["pytest", "streams"]),
     },
     Stage {
-        name: "applications-python",
-        about: "The verdicts of ottla test on filters, changed keys, databases and Avro",
-        needs: &[Clients, Binary],
-        check: || python_suite("applications", &["--python", "--jobs", "6"]),
-    },
-    Stage {
         name: "e2e",
         about: "The main end-to-end tests, on the release site without Python",
         needs: &[Chromium, NodePackages, Clients, Binary, SiteWithoutPython],
@@ -131,6 +125,12 @@ pub const SLOW: &[Stage] = &[
         about: "Every Java exercise and the lessons' Java solutions under ottla test",
         needs: &[ExampleTools, Binary],
         check: || python_suite("exercises", &[]),
+    },
+    Stage {
+        name: "applications-python",
+        about: "The verdicts of ottla test on filters, changed keys, databases and Avro",
+        needs: &[Clients, Binary],
+        check: || python_suite("applications", &["--python", "--jobs", "6"]),
     },
     Stage {
         name: "applications",
