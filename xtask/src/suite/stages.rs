@@ -46,9 +46,9 @@ pub const CI: &[Stage] = &[
     },
     Stage {
         name: "examples",
-        about: "The pytest and Kafka Streams examples",
+        about: "The pytest example",
         needs: &[ExampleTools, Binary],
-        check: || examples::check(&["pytest", "streams"]),
+        check: || examples::check(&["pytest"]),
     },
     Stage {
         name: "e2e",
@@ -140,9 +140,9 @@ pub const SLOW: &[Stage] = &[
     },
     Stage {
         name: "examples-all",
-        about: "The JUnit, Flink, Storm and Spark examples",
+        about: "The JUnit, Kafka Streams, Flink, Storm and Spark examples",
         needs: &[ExampleTools, Binary],
-        check: || examples::check(&["junit", "flink", "storm", "spark"]),
+        check: || examples::check(&["junit", "streams", "flink", "storm", "spark"]),
     },
     Stage {
         name: "streams-oracle",
