@@ -19,6 +19,8 @@ use std::sync::Arc;
 
 /// The maximum number of actions to store. Older ones are dropped, except for programs that still run.
 const MAX_ACTIONS: usize = 2_000;
+/// The maximum number of edited files to remember.
+const MAX_EDITS: usize = 2_000;
 
 /// The position of an action in a run. Ordering by time first keeps ids comparable across a recovery from disks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -93,6 +95,8 @@ pub(crate) struct History {
     running: OrderedMap<Pid, ActionId>,
     unconnected: OrderedMap<Pid, ActionId>,
     count: u64,
+    /// The files that the learner changed, each with the last action before the change and the process that made it.
+    edits: Arc<OrderedMap<String, (ActionId, Option<Pid>)>>,
     /// The console's latest view and when it was refreshed. Browsing is not an input, so a replay does not have it.
     pub(crate) console_view: Option<(ActionId, Vec<String>)>,
 }
@@ -137,6 +141,8 @@ impl History {
             TraceEvent::Delivered { at, to, .. } => {
                 if let Some(run) = self.unconnected.remove(to).and_then(|id| self.run_mut(id)) {
                     run.connected = Some(*at);
+                    // The files of a client or server, such as its state directory, are not the learner's work.
+                    Arc::make_mut(&mut self.edits).retain(|_, (_, writer)| *writer != Some(*to));
                 }
             }
             TraceEvent::Exited { at, pid, status } => {
@@ -167,6 +173,49 @@ impl Lab {
     /// An id that is after every action so far and before every later one.
     pub fn action_cursor(&self) -> ActionId {
         ActionId { at_us: self.now().as_micros(), number: self.history.count }
+    }
+
+    /// The files that the learner has written or removed, with the editor, a shell or a program that talks to no server.
+    /// Each comes with the [`Lab::action_cursor`] of its last change.
+    pub fn edited_files(&self) -> impl Iterator<Item = (&str, ActionId)> {
+        self.history.edits.iter().map(|(path, (cursor, _))| (path.as_str(), *cursor))
+    }
+
+    /// Records the files that the last event changed, if one of the learner's shells or utilities ran in it.
+    pub(crate) fn observe_edits(&mut self) {
+        let paths = self.world.disk_mut(self.cluster.laptop()).take_changed_paths();
+        if paths.is_empty() {
+            return;
+        }
+        let is_subshell = |pid: Pid| {
+            let info = self.world.process::<Shell>(pid).and(self.world.process_info(pid));
+            info.is_some_and(|info| terminal_of(&self.world, &self.shells, info).is_some())
+        };
+        // A subshell may have exited in the event in which it wrote. Any other process of a terminal is in `running`.
+        let has_vanished = |pid: Pid| {
+            !self.shells.is_empty()
+                && self.world.process_info(pid).is_none()
+                && !self.history.running.contains_key(&pid)
+        };
+        let is_learners = |pid: &Pid| {
+            self.shells.contains(pid)
+                || self.history.unconnected.contains_key(pid)
+                || is_subshell(*pid)
+                || has_vanished(*pid)
+        };
+        if let Some(writer) = self.world.ran().iter().copied().rfind(is_learners) {
+            self.record_edits(paths, Some(writer));
+        }
+    }
+
+    pub(crate) fn record_edits(&mut self, paths: Vec<String>, writer: Option<Pid>) {
+        let cursor = self.action_cursor();
+        let edits = Arc::make_mut(&mut self.history.edits);
+        for path in paths {
+            if edits.len() < MAX_EDITS || edits.contains_key(&path) {
+                edits.insert(path, (cursor, writer));
+            }
+        }
     }
 
     /// The start of a command, if a terminal's shell is waiting for its next line.

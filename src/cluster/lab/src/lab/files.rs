@@ -94,7 +94,10 @@ impl Lab {
     pub(super) fn upload(&mut self, path: &str, content: &FileContent) {
         let (directory, name) = path.rsplit_once('/').unwrap_or(("", path));
         if let Ok(target) = self.upload_target(directory, name, content.size()) {
-            _ = self.world.disk_mut(self.cluster.laptop()).replace(&target.path, content.bytes());
+            let disk = self.world.disk_mut(self.cluster.laptop());
+            _ = disk.replace(&target.path, content.bytes());
+            let paths = disk.take_changed_paths();
+            self.record_edits(paths, None);
         }
     }
 }

@@ -98,6 +98,7 @@ impl Lab {
     }
 
     fn drain_trace(&mut self) {
+        self.observe_edits();
         let mut trace = std::mem::take(&mut self.trace);
         self.world.swap_trace(&mut trace);
         if let Some(tap) = &mut self.tap {

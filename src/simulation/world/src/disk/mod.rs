@@ -62,6 +62,8 @@ pub struct Disk {
     memory_error: Option<Arc<str>>,
     /// The paths and data that were truncated or removed since the last `take_truncations`.
     truncations: Vec<(Arc<str>, Bytes)>,
+    /// The paths that changed since the last `take_changed_paths`; `None` before its first call.
+    changed_paths: Option<Vec<String>>,
     reserved_bytes: u64,
     open: Option<Box<open_files::OpenFiles>>,
     /// Whether the caller is a process other than the server that has files open.
@@ -102,6 +104,17 @@ impl Disk {
     /// Takes the changes that were recorded since the last call.
     pub fn take_changes(&mut self) -> Vec<DiskChange> {
         self.changes.as_mut().map(std::mem::take).unwrap_or_default()
+    }
+
+    /// Takes the paths that were written, renamed or removed since the last call. The first call starts recording them.
+    pub fn take_changed_paths(&mut self) -> Vec<String> {
+        std::mem::take(self.changed_paths.get_or_insert_default())
+    }
+
+    fn record_path(&mut self, path: &str) {
+        if let Some(paths) = self.changed_paths.as_mut().filter(|paths| paths.last().is_none_or(|last| last != path)) {
+            paths.push(path.to_owned());
+        }
     }
 
     /// Sets the capacity in bytes. `None` means unlimited.
@@ -321,6 +334,7 @@ impl Disk {
         self.used_bytes += file.data.len();
         self.reserved_bytes += file.reserved_bytes;
         self.files.insert(to.into(), file);
+        self.record_path(to);
         Ok(())
     }
 
@@ -456,6 +470,7 @@ impl Disk {
 
     fn remove_entry(&mut self, path: &str) -> Option<File> {
         let file = self.files.remove(path)?;
+        self.record_path(path);
         if file.is_preinstalled {
             return Some(file);
         }
@@ -468,6 +483,7 @@ impl Disk {
 
     /// Records that the file now ends with `tail`, if writes are tracked.
     fn record_write(&mut self, path: &str, tail: &[u8]) {
+        self.record_path(path);
         if self.tracks_writes
             && let Some((path, file)) = self.files.get_key_value(path)
         {
