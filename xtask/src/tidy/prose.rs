@@ -56,12 +56,14 @@ impl Scanner {
     fn lesson(&mut self, line: &str) {
         if let Some(header) = line.strip_prefix(":::") {
             let (block, title) = header.split_once(' ').unwrap_or((header, ""));
+            // The text of a goal follows its ID.
+            let title = if block == "goal" { title.split_once(' ').unwrap_or_default().1 } else { title };
             self.boundary();
             self.prose(title);
             self.boundary();
             self.section = match block {
-                "step" | "predict" | "reference" => Section::Toml,
-                "run" | "type" | "find" => Section::Code,
+                "step" | "predict" | "reference" | "experiment" => Section::Toml,
+                "run" | "type" | "find" | "wrong" => Section::Code,
                 _ => Section::Markdown,
             };
             return;

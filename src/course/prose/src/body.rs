@@ -4,7 +4,10 @@
 
 use crate::{
     Block, CommandHint, Condition, Place, Reference, SOLUTION, STARTER, Staging, TaskCaption, TaskCheck, TestTask,
-    code_digest, condition::take_placeholders, step_head,
+    code_digest,
+    condition::take_placeholders,
+    sections::{Section, first_word, sections},
+    step_head,
 };
 use pulldown_cmark::{Event, Options, Parser, html};
 use serde::Deserialize;
@@ -40,36 +43,20 @@ pub(crate) const PLACE_VALUE: &str = "{}";
 
 /// Parses a body into its blocks and its [`Staging`]. The actors are in the header, so they are left empty.
 pub(crate) fn parse(body: &str) -> Result<(Vec<Block>, Staging), String> {
-    let (mut parser, mut prose) = (BodyParser::default(), String::new());
-    let mut lines = body.lines();
-    while let Some(line) = lines.next() {
-        let Some(name) = line.strip_prefix(":::") else {
-            prose.push_str(line);
-            prose.push('\n');
-            continue;
-        };
-        flush_prose(&mut parser.blocks, &mut prose);
-        let mut inner = String::new();
-        loop {
-            match lines.next() {
-                Some(line) if line.trim_end() == ":::" => break,
-                Some(line) => {
-                    // Trailing spaces are preserved only in `:::production` and `:::file` blocks. In a command they would
-                    // break a backslash continuation.
-                    let is_verbatim = name.trim() == "production" || name.starts_with("file ");
-                    inner.push_str(if is_verbatim { line } else { line.trim_end() });
-                    inner.push('\n');
-                }
-                None => return Err(format!(":::{name} is not closed")),
+    let mut parser = BodyParser::default();
+    for section in sections(body)? {
+        match section {
+            Section::Text(text) if text.trim().is_empty() => {}
+            Section::Text(text) => parser.blocks.push(Block::Prose(to_html(&text))),
+            // A block without its closing line takes in the next block, which is then the likely cause of an error.
+            Section::Block(name, inner) => {
+                parser.add(name, &inner).map_err(|error| match inner.lines().find(|line| line.starts_with(":::")) {
+                    Some(next) => format!(":::{name} is not closed before {next}"),
+                    None => error,
+                })?;
             }
         }
-        // A block without its closing line takes in the next block, which is then the likely cause of an error.
-        parser.add(name.trim(), &inner).map_err(|error| match inner.lines().find(|line| line.starts_with(":::")) {
-            Some(next) => format!(":::{name} is not closed before {next}"),
-            None => error,
-        })?;
     }
-    flush_prose(&mut parser.blocks, &mut prose);
     parser.expect_no_pending_place()?;
     link_edits(&mut parser.blocks)?;
     Ok((parser.blocks, parser.staging))
@@ -101,6 +88,9 @@ impl BodyParser {
                 self.blocks.push(Block::Step(head));
                 self.staging.steps.push(staging);
             }
+            "goal" => self.add_goal(first_word(rest).0).map_err(|error| format!(":::{name}: {error}"))?,
+            // `split_lesson` adds these to the header.
+            "wrong" | "experiment" => {}
             "look" => self.add_look(rest, inner).map_err(|error| format!(":::{name}: {error}"))?,
             "notes" => self.add_notes(inner).map_err(|error| format!(":::notes: {error}"))?,
             _ => {
@@ -111,6 +101,14 @@ impl BodyParser {
                 self.blocks.extend(blocks);
             }
         }
+        Ok(())
+    }
+
+    fn add_goal(&mut self, id: &str) -> Result<(), String> {
+        let Some(Block::Step(head)) = self.blocks.iter_mut().rfind(|block| matches!(block, Block::Step(_))) else {
+            return Err("it must be in a :::step".to_owned());
+        };
+        head.goals.push(id.to_owned());
         Ok(())
     }
 
@@ -161,10 +159,6 @@ impl BodyParser {
     }
 }
 
-fn first_word(text: &str) -> (&str, &str) {
-    text.split_once(char::is_whitespace).map_or((text, ""), |(first, rest)| (first, rest.trim()))
-}
-
 /// Gives each `:::edit` the digest of its file's starter, so that the engine can judge it without the source.
 fn link_edits(blocks: &mut [Block]) -> Result<(), String> {
     let mut digests = BTreeMap::new();
@@ -181,13 +175,6 @@ fn link_edits(blocks: &mut [Block]) -> Result<(), String> {
         }
     }
     Ok(())
-}
-
-fn flush_prose(out: &mut Vec<Block>, prose: &mut String) {
-    if !prose.trim().is_empty() {
-        out.push(Block::Prose(to_html(prose)));
-    }
-    prose.clear();
 }
 
 /// Parses the contents of one `:::` block.

@@ -1,6 +1,6 @@
 //! The `[experiment]` table of a lesson: a scenario that runs again for each choice of values. `docs/reference/lesson-format.md` describes it.
 
-use crate::split_front_matter;
+use crate::split_lesson;
 use serde::{Deserialize, Serialize};
 
 /// The maximum number of combinations of values. `lesson check` runs them all.
@@ -125,9 +125,8 @@ impl Experiment {
     /// Returns a message that says what is malformed.
     pub fn parse(text: &str) -> Result<Option<Experiment>, String> {
         let text = ottla_text::plain(text);
-        let (head, _) =
-            split_front_matter(&text).ok_or("a lesson must start with a TOML header between two +++ lines")?;
-        let Head { experiment } = toml::from_str(head).map_err(|error| error.to_string())?;
+        let (head, _) = split_lesson(&text)?;
+        let Head { experiment } = toml::from_str(&head).map_err(|error| error.to_string())?;
         experiment.iter().try_for_each(Experiment::validate).map_err(|reason| format!("[experiment]: {reason}"))?;
         Ok(experiment)
     }

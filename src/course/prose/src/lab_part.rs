@@ -1,6 +1,6 @@
 //! The part of a lesson that its lab needs, as JSON, so that the site needs no TOML or Markdown parser.
 
-use crate::{Block, CommandHint, Revision, blocks, split_front_matter};
+use crate::{Block, CommandHint, Revision, blocks, split_lesson};
 
 /// Extracts the front matter and the blocks that the engine needs, such as steps, tasks and conditions, as the JSON
 /// array `[front matter, blocks]`. The front matter gains the key `revision`, which can only be computed from the whole
@@ -10,9 +10,8 @@ use crate::{Block, CommandHint, Revision, blocks, split_front_matter};
 /// Fails if the text is not a lesson.
 pub fn lab_part(text: &str) -> Result<String, String> {
     let text = ottla_text::plain(text);
-    let (head, body) =
-        split_front_matter(&text).ok_or("a lesson must start with a TOML header between two +++ lines")?;
-    let mut head: toml::Table = toml::from_str(head).map_err(|error| error.to_string())?;
+    let (head, body) = split_lesson(&text)?;
+    let mut head: toml::Table = toml::from_str(&head).map_err(|error| error.to_string())?;
     let blocks = blocks(body)?;
     let revision = toml::Value::try_from(Revision::from_parts(&head, &blocks)?).map_err(|error| error.to_string())?;
     head.insert("revision".to_owned(), revision);

@@ -4,7 +4,7 @@
 //! their progress stays valid: unchanged steps and sentences have the revision 0, and an unchanged question has its old
 //! position as its key.
 
-use crate::{Block, TestTask, blocks, code_digest, split_front_matter};
+use crate::{Block, TestTask, blocks, code_digest, split_lesson};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use toml::{Table, Value};
@@ -35,9 +35,8 @@ impl Revision {
     /// Returns a message that says what is malformed.
     pub fn parse(text: &str) -> Result<Revision, String> {
         let text = ottla_text::plain(text);
-        let (head, body) =
-            split_front_matter(&text).ok_or("a lesson must start with a TOML header between two +++ lines")?;
-        Revision::from_parts(&toml::from_str(head).map_err(|error| error.to_string())?, &blocks(body)?)
+        let (head, body) = split_lesson(&text)?;
+        Revision::from_parts(&toml::from_str(&head).map_err(|error| error.to_string())?, &blocks(body)?)
     }
 
     pub(crate) fn from_parts(head: &Table, blocks: &[Block]) -> Result<Revision, String> {

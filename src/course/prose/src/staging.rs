@@ -1,6 +1,6 @@
 //! How a lesson is presented: its actors, what each step draws, and the captions of its tasks. None of it affects how tasks are judged.
 
-use crate::{Place, Workspace, body, split_front_matter};
+use crate::{Place, Workspace, body, split_lesson};
 use serde::{Deserialize, Serialize, de::IgnoredAny};
 
 /// The presentation settings of a lesson. They are separate because [`Block`](crate::Block) is exhaustive and cannot gain fields.
@@ -87,6 +87,9 @@ pub struct StepStaging {
     pub edit: Option<String>,
     /// The text that is shown between the step's last task and its result.
     pub waiting: Option<String>,
+    /// What the step relies on. It is shown when the step can no longer be completed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub premise: Option<String>,
 }
 
 /// Further scenes. [`Show`](crate::Show) is exhaustive, so it cannot gain variants.
@@ -196,10 +199,9 @@ impl Staging {
     /// Returns a message that says what is malformed.
     pub fn parse(text: &str) -> Result<Staging, String> {
         let text = ottla_text::plain(text);
-        let (head, body) =
-            split_front_matter(&text).ok_or("a lesson must start with a TOML header between two +++ lines")?;
+        let (head, body) = split_lesson(&text)?;
         let Head { actor: actors, experiment, challenge: workspace } =
-            toml::from_str(head).map_err(|error| error.to_string())?;
+            toml::from_str(&head).map_err(|error| error.to_string())?;
         let staging = Staging { actors, workspace, has_experiment: experiment.is_some(), ..body::parse(body)?.1 };
         staging.validate().map(|()| staging)
     }

@@ -21,6 +21,7 @@ struct Keys {
     space: Option<Space>,
     edit: Option<String>,
     waiting: Option<String>,
+    premise: Option<String>,
 }
 
 /// The values of `show` that select a [`Figure`], each with the nearest scene that [`Scene`] can hold.
@@ -51,6 +52,7 @@ pub(crate) fn parse(name: &str, text: &str, previous: StepStaging) -> Result<(St
         space: keys.space,
         edit: keys.edit,
         waiting: keys.waiting,
+        premise: keys.premise,
     };
     let Keys { later, scene, goals, hides, mend_everything, .. } = keys;
     Ok((StepHead { name: name.to_owned(), later, scene, goals, hides, mend_everything }, staging))
