@@ -68,7 +68,8 @@ async function win(t, lesson, by, options) {
   const { page, errors } = await open(t, { path: `#/lesson/${lesson}`, ...options });
   try {
     const { state, between } = mishaps(page, lesson);
-    const passed = await learn(page, { by, places: await placesOf(lesson), ...(by === 'mouse' && { between }) });
+    const before = ({ purpose, text }) => purpose === 'restart' && t.diagnostic(`${lesson}: a recovery was offered\n${text}`);
+    const passed = await learn(page, { by, places: await placesOf(lesson), before, ...(by === 'mouse' && { between }) });
     assert.ok(by !== 'mouse' || (state.hasErred && state.hasReloaded), 'the learner erred and reloaded');
     if (passed.length > 0) t.diagnostic(`${lesson}, by ${by}: nothing was said of ${passed.join(', ')}`);
     assert.deepEqual(await violations(page), []);

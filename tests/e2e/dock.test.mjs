@@ -210,7 +210,7 @@ test('a corrected command that is typed undoes the refused one, and an inspectio
   const { page, errors } = await open(t, { viewport: { width: 1366, height: 650 } });
   const topics = (options) => type(page, 1, `kafka-topics.sh --bootstrap-server localhost:9092 ${options}`);
   await topics('--create --topic greetings --partitions 2 --replication-factor 3');
-  await page.locator('.advice', { hasText: 'the button below undoes it' }).waitFor();
+  await page.locator('.advice', { hasText: 'has 2 partitions instead of 1' }).waitFor();
   await topics('--describe');
   await sees(page, 1, 'PartitionCount: 2');
   await idle(page, 1);
@@ -218,7 +218,7 @@ test('a corrected command that is typed undoes the refused one, and an inspectio
   await dockButton(page, 'Undo and run again').waitFor();
   await enter(page, 1, 'kafka-topics.sh --bootstrap-server localhost:9092 --create --topic greetings --partitions 1 --replication-factor 3');
   await page.locator('.dock-done').waitFor();
-  assert.match(await page.locator('.advice').innerText(), /^Ottla undid your refused attempt first/);
+  assert.match(await page.locator('.advice').innerText(), /^Ottla rewound the cluster, which removed the new topic greetings/);
   assert.deepEqual(errors, []);
 });
 

@@ -1,4 +1,4 @@
-// A lesson is a row of steps: one that was missed begins again, and after a reload the open one is there as it was.
+// A lesson is a row of steps: each can begin again, and after a reload the open one is there as it was.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { dockButton, openTimeline, stepMenu } from './controls.mjs';
@@ -31,7 +31,7 @@ async function toCut(t, options) {
   return { page, errors, lesson, press, record };
 }
 
-test('a step that was missed says why, and gives the lab back with its programs and records', async (t) => {
+test('a restarted step says what it removed, and gives the lab back with its programs and records', async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/retries' });
   const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
   const visitor = (name) => topic(page, 'visitors').getByRole('button', { name });
@@ -44,13 +44,11 @@ test('a step that was missed says why, and gives the lab back with its programs 
   const cut = lesson.getByRole('button', { name: /^Run in terminal 2: fault link/ });
   await cut.waitFor();
   for (const name of ['ben', 'carla']) await type(page, 1, name);
-  const missed = lesson.locator('.advice', { hasText: 'This step cannot continue as it is' });
-  await missed.getByText('The producer received its acknowledgements').waitFor();
-  await shot(page, 'steps-missed');
+  await visitor('carla').waitFor();
+  await stepMenu(page, 'Restart step');
+  await lesson.locator('.advice', { hasText: 'removed 2 records of visitors' }).waitFor();
+  await shot(page, 'steps-restarted');
   assert.deepEqual(await violations(page), []);
-
-  await dockButton(page, 'Restart step').click();
-  await missed.waitFor({ state: 'detached' });
   await settles(page, () => visitor('carla').count(), 0);
   await visitor('anna').waitFor();
   await cut.waitFor();

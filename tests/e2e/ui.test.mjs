@@ -279,7 +279,7 @@ test('a wrong attempt leaves the task open, says why and offers the way back', a
   const lesson = region('Lesson');
   await lesson.getByRole('button', { name: 'Continue anyway' }).click();
   await verdict(page, [0], { task: { number: 1, mistake: { wrong_argument: '--topic <b>x</b>' } }, go_back_to: 0 });
-  await lesson.getByText('The value in --topic <b>x</b> is not').waitFor();
+  await lesson.getByText('The value in --topic <b>x</b> differs').waitFor();
   await lesson.getByRole('button', { name: /^Run in terminal 1: kafka-console-producer/ }).waitFor();
   await shot(page, 'ui-mistake');
   assert.deepEqual(await violations(page), []);

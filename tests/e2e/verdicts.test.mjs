@@ -17,7 +17,7 @@ test('a refusal states the difference, and its advice works', async (t) => {
   const { page, errors } = await open(t);
   const topics = (options) => `kafka-topics.sh ${SERVER} --topic greetings ${options}`;
   await type(page, 1, topics('--create'));
-  await page.locator('.advice', { hasText: 'has 1 replica, and this lesson needs 3' }).waitFor();
+  await page.locator('.advice', { hasText: 'has 1 replica instead of 3' }).waitFor();
   assert.equal(await page.locator('.dock-done').or(page.getByRole('button', { name: 'Continue anyway' })).count(), 0);
   await shot(page, 'verdict-refusal');
   await type(page, 2, `${topics('--delete')}; sleep 1; ${topics('--create --replica-assignment 2:3:1')}`);

@@ -1,11 +1,10 @@
 # The current value of a measure, and how it differs from what a lesson needs. Each measure has a clause in measure-value,
 # and one in measure-absent for when it has no value.
 
-measure-differs = { $state }, and this lesson needs { $wanted }.
-measure-must-be = { $state }, and this lesson needs it to be { $wanted }.
+measure-differs = { $state } instead of { $wanted }.
 measure-unset = { $state }. The value must be { $wanted }.
-measure-must-be-removed = { $state }, and this lesson needs that setting to be removed.
-measure-must-change = { $state }, which is not what this lesson needs.
+measure-must-be-removed = { $state }. That setting applies until it is removed.
+measure-must-change = { $state }, and that has to change.
 measure-empty = empty
 measure-holds = { $state }.
 measure-still-exists = { $name ->
@@ -15,11 +14,11 @@ measure-still-exists = { $name ->
    *[file] The file { $first } still exists.
 }
 measure-no-file = The file { $path } does not exist.
-measure-file-differs = The file { $path } does not have the content that this task needs.
+measure-file-differs = The file { $path } has different content than the instruction describes.
 measure-no-instance = { $class } is not running. Start it to continue.
-measure-contents-differ = Topic { $topic } does not have the record that this step needs. It ends with "{ $last }".
+measure-contents-differ = Topic { $topic } ends with "{ $last }", and lacks the record that the step describes.
 measure-topic-empty = Topic { $topic } has no records yet.
-measure-still-stored = The store still has the key { $key }, and this lesson needs it to be deleted.
+measure-still-stored = The store still has the key { $key }. Only a tombstone deletes it.
 measure-value = { $name ->
     [partitions] Topic { $first } has { $value } { $value ->
         [one] partition
@@ -161,7 +160,11 @@ measure-value = { $name ->
     [controller] The active controller is { $value }
     [zookeeper_leader] ZooKeeper's leader is server { $value }
     [metric] { $first } is { $value }
-    [quota] The { $first } quota of client { $second } is { $value }
+    [quota] The { $first } quota of client { $second } is { $first ->
+        [producer_byte_rate] { $value } bytes per second
+        [consumer_byte_rate] { $value } bytes per second
+       *[other] { $value }
+    }
     [default_quota] The default { $first } quota of clients is { $value }
     [ledger_entries] The ledger has { $value } such { $value ->
         [one] entry
@@ -326,5 +329,5 @@ wanted-other = something other than { $value }
 wanted-at-least = at least { $low }
 wanted-at-most = at most { $high }
 wanted-between = { $low } to { $high }
-wanted-list = it to include { $items }
+wanted-list = a list with { $items }
 wanted-pattern = something else

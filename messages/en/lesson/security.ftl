@@ -47,20 +47,20 @@ security-refused = { $reason ->
 }
 security-denied = The login succeeded, but the authorizer denied `{ $access }` to `{ $principal }`.
 security-differs = { $property ->
-    [principal] The client connected as `{ $actual }`, and this task needs `{ $wanted }`.
-    [user] The client logged in as `{ $actual }`, and this task needs `{ $wanted }`.
-    [certificate_name] The broker's certificate is for `{ $actual }`, and this task needs one for `{ $wanted }`.
+    [principal] The client connected as `{ $actual }` instead of `{ $wanted }`.
+    [user] The client logged in as `{ $actual }` instead of `{ $wanted }`.
+    [certificate_name] The broker's certificate is for `{ $actual }` instead of `{ $wanted }`.
     [verifies] The client skips a check of the broker's certificate, so another server could pose as the broker. Remove `ssl.endpoint.identification.algorithm` and `enable.ssl.certificate.verification` from its settings.
-    [mechanism] The client logged in with `{ $actual }`, and this task needs `{ $wanted }`.
+    [mechanism] The client logged in with `{ $actual }` instead of `{ $wanted }`.
     [refused] The client was not refused in the way that this task is about.
     [denied] The authorizer did not deny the request that this task is about.
-   *[listener] The client connected to the listener `{ $actual }`, and this task needs `{ $wanted }`.
+   *[listener] The client connected to the listener `{ $actual }` instead of `{ $wanted }`.
 }
 security-absent = { $property ->
-    [principal] The client has not authenticated, and this task needs it to connect as `{ $wanted }`.
-    [user] The client did not log in, and this task needs it to log in as `{ $wanted }`.
-    [mechanism] The client did not log in, and this task needs it to log in with `{ $wanted }`.
+    [principal] The client has not authenticated, so it is not `{ $wanted }`.
+    [user] The client did not log in. Log in as `{ $wanted }`.
+    [mechanism] The client did not log in. Log in with `{ $wanted }`.
     [certificate_name] The client has not received a certificate from the broker. Connect with TLS.
     [verifies] The client has not received a certificate from the broker. Connect with TLS.
-   *[listener] The client has not connected to a listener, and this task needs `{ $wanted }`.
+   *[listener] The client has not connected to a listener. Use `{ $wanted }`.
 }

@@ -17,20 +17,17 @@ goal-holds-client-running = One { $client } is running that does not fit this st
 goal-holds-shown = You have seen { $information }.
 goal-not-shown = No output has shown { $information } yet.
 
-# A refusal is a difference followed by advice. Text between backticks is set as code.
+result-without-value = The value that this step reports does not exist.
 
-advice-undo = This attempt may have changed the cluster, so the button below undoes it.
-advice-topic = Restart the step to undo the command, or delete the topic and create it again.
-advice-change = Run a corrected command, or restart the step to undo what you did.
-advice-running-client = Stop it with Ctrl-C and run a corrected command, or restart the step to undo what it did.
+# A refusal says what happened, and may add advice. The engine chooses the recovery, so no advice names one.
+# Text between backticks is set as code.
+
 advice-more-instances = Keep what is running, and start another one in a free terminal.
 advice-inspection = Check the command's options and filters, and run it again.
-advice-application = Stop it with Ctrl-C and run a corrected command. If it has processed records, restart the step to undo that.
-advice-record = Send a corrected record, or restart the step to undo what you sent.
 test-found-other = The test found a different problem than the one that this step is about.
 advice-code = Compare your code with the instructions, and test again.
+advice-running-client = Stop it with Ctrl-C, and run a corrected command.
 advice-rest = Run the rest of the command.
-advice-fault = Restart the step to undo it.
 
 information-missing = The output does not show { $information }.
 information-incomplete = The output lacks a part that this task asks for.
@@ -73,86 +70,90 @@ role-program = program
 command-usage = The command failed, and printed its options after this message: `{ $error }`
 reset-only-previewed = Without `--execute`, the tool only previews the new offsets. Use it, without `--dry-run`, to commit them.
 command-failed = The command failed.
-client-missing = That command did not start the kind of client that this task needs.
+command-error = The command failed with exit status { $status }. It printed `{ $error }`
+client-missing = That command ended without starting such a client.
 client-ended-at-once = The { $role } ended as soon as it had started.
-client-will-exit = This consumer exits when it has received its limit of { $limit }, and this task needs it to keep running.
+client-will-exit = This consumer exits when it has received its limit of { $limit }, so it would miss what follows. Run it without a limit.
 client-parses-no-key = The producer does not split its lines into a key and a value. The console producer needs `parse.key=true` for that.
-client-splits-at-tab = The producer splits each line at a tab, the default `key.separator`, and this task needs { $wanted }.
-client-set-to-none = The { $role } has `{ $property }=none`, and this task needs { $wanted }.
-client-needs-option = This task needs the option `{ $option }`.
-client-needs-value = The option `{ $option }` is missing, and this task needs it with the value { $wanted }.
-client-option-differs = You used `{ $option } { $actual }`, and this task needs { $wanted }.
-client-extra-option = This task needs a run without `{ $option }`.
-signal-none-left = No instance survived, and this task needs one to keep running.
-signal-not-killed = The process exited without SIGKILL, and this task needs a crash.
+client-splits-at-tab = The producer splits each line at a tab, the default `key.separator`, instead of at { $wanted }.
+client-set-to-none = The { $role } has `{ $property }=none` instead of { $wanted }.
+client-needs-option = The command ran without `{ $option }`.
+client-needs-value = The command ran without `{ $option }`. Add it, with the value { $wanted }.
+client-option-differs = You used `{ $option } { $actual }` instead of { $wanted }.
+client-other-setting = The { $role } has `{ $property }={ $actual }`, which differs from the instruction.
+client-other-value = You used `{ $option } { $actual }`. Compare that value with the instruction.
+client-extra-option = `{ $option }` changes what the program does. Run it without that option.
+signal-none-left = No instance survived, so none can take over.
+signal-not-killed = The process exited without SIGKILL, so it had time to shut down cleanly. That is not a crash.
 signal-no-process = No process is running that could receive the signal.
 client-locked-out = A running instance has locked that state directory. Stop it with Ctrl-C or `pkill` first, or choose another `state.dir` if the step needs two instances.
-client-needs-setting = The { $role } does not set `{ $property }`, and this task needs that setting.
+client-needs-setting = The { $role } does not set `{ $property }`.
 client-needs-topics = The { $role } has to use all of these topics: `{ $topics }`.
-client-other-program = This task needs a different program than `{ $actual }`.
-client-keeps-default = The application leaves `{ $property }` at its default, and this step needs { $wanted }.
+client-other-program = You ran `{ $actual }`. Use a different program here.
+client-keeps-default = The application leaves `{ $property }` at its default. Set it to { $wanted }.
 client-differs = { $property ->
-    [name] You ran `{ $actual }`, and this task is about `{ $wanted }`.
+    [name] You ran `{ $actual }` instead of `{ $wanted }`.
     [class] { $actual ->
         [none] That command did not start `{ $wanted }`.
-       *[other] You started `{ $actual }`, and this task needs `{ $wanted }`.
+       *[other] You started `{ $actual }` instead of `{ $wanted }`.
     }
     [exit] { $actual ->
-        [none] The { $role } is still running, and this task needs it to exit.
-       *[other] The { $role } exited with status { $actual }, and this task expects { $wanted }.
+        [none] The { $role } has not exited yet.
+       *[other] The { $role } exited with status { $actual } instead of { $wanted }.
     }
-    [running] The { $role } has exited, and this task needs it to keep running.
+    [running] The { $role } has exited, so it would miss what follows. Keep it running.
     [instances] { $actual ->
-        [one] This is the only such { $role } that you have running, and this task needs { $wanted }.
-       *[other] You have { $actual } such { $role }s running, and this task needs { $wanted }.
+        [one] This is the only such { $role } that you have running. There should be { $wanted }.
+       *[other] You have { $actual } such { $role }s running instead of { $wanted }.
     }
     [killed_peers] This { $role } has not taken over from a killed instance. Run two instances, then kill one.
     [output] The { $role } did not print what this task asks for.
     [bootstrap] { $actual ->
-        [none] The command has no bootstrap address, and this task needs { $wanted }.
-       *[other] The bootstrap address was `{ $actual }`, and this task needs { $wanted }.
+        [none] The command has no bootstrap address. Use { $wanted }.
+       *[other] The bootstrap address was `{ $actual }` instead of { $wanted }.
     }
     [container] { $wanted ->
-        [none] The { $role } ran in the container `{ $actual }`, and this task needs it on the host.
+        [none] The { $role } ran in the container `{ $actual }` instead of on the host.
        *[other] The { $role } has to run in the container `{ $wanted }`.
     }
     [topic] { $actual ->
-        [none] The { $role } did not use a topic, and this task needs `{ $wanted }`.
-       *[other] The { $role } uses the topic `{ $actual }`, and this task needs `{ $wanted }`.
+        [none] The { $role } did not use the topic `{ $wanted }`.
+       *[other] The { $role } uses the topic `{ $actual }` instead of `{ $wanted }`.
     }
     [records] { $actual ->
-        [one] The { $role } ended after { $actual } record, and this task needs { $wanted }.
-       *[other] The { $role } ended after { $actual } records, and this task needs { $wanted }.
+        [one] The { $role } ended after { $actual } record instead of { $wanted }.
+       *[other] The { $role } ended after { $actual } records instead of { $wanted }.
     }
     [key] { $actual ->
-        [none] The producer sent no record with a key, and this task needs { $wanted }.
-       *[other] The record has the key `{ $actual }`, and this task needs { $wanted }.
+        [none] The producer sent no record with a key. The key should be { $wanted }.
+       *[other] The record has the key `{ $actual }` instead of { $wanted }.
     }
     [unprinted] The consumer reached its limit before the last record. Run it without a limit.
-    [value] No record has a value of the form that this task needs.
+    [value] No record has a value of the form that the instruction describes.
     [from] { $actual ->
         [none] The consumer ended before it fetched anything.
        *[other] { $wanted ->
-            [middle] The consumer started at the { $actual } of the log, and this task needs it to start at a given offset.
-           *[other] The consumer started at the { $actual } of the log, and this task needs it to start at the { $wanted }.
+            [middle] The consumer started at the { $actual } of the log instead of at a given offset.
+           *[other] The consumer started at the { $actual } of the log instead of at the { $wanted }.
         }
     }
     [partition] { $actual ->
         [none] The consumer has not fetched from any partition.
-       *[other] The consumer's partition is { $actual }, and this task needs { $wanted }.
+       *[other] The consumer's partition is { $actual } instead of { $wanted }.
     }
     [offset] { $actual ->
         [none] The consumer has not fetched from any partition.
-       *[other] The consumer's first offset is { $actual }, and this task needs { $wanted }.
+       *[other] The consumer's first offset is { $actual } instead of { $wanted }.
     }
    *[setting] { $actual ->
-        [none] The { $role } does not use `{ $property }`, and this task needs { $wanted }.
-       *[other] The { $role } has `{ $property }={ $actual }`, and this task needs { $wanted }.
+        [none] The { $role } does not set `{ $property }`. Set it to { $wanted }.
+       *[other] The { $role } has `{ $property }={ $actual }` instead of { $wanted }.
     }
 }
 
-fault-differs = You caused { $actual }, and this task needs { $wanted }.
-fault-incomplete = This task also needs { $wanted }.
+fault-differs = You caused { $actual }, but the instruction asks for { $wanted }.
+fault-other-healed = You healed something else. The instruction asks for { $wanted }.
+fault-incomplete = That was one part. The instruction also asks for { $wanted }.
 fault-none = a cluster without faults
 fault-node = { $id ->
     [0] the clients

@@ -30,6 +30,7 @@ dock-type-command = Type the command in the terminal
 dock-type-instead = Use the terminal instead
 dock-stop-and-run = Stop the running program, then run
 dock-stop-and-run-again = Stop and run again
+dock-end-input = Press Ctrl-D to send it
 dock-undo = Undo the attempt
 dock-undo-and-run = Undo and run again
 dock-undo-and-send = Undo and send again

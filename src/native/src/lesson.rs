@@ -1,8 +1,10 @@
 //! `ottla lesson check`: runs lessons and reports where their behaviour differs from their text.
 
 use crate::{messages::msg, stdout::print};
+use ottla_lab::protocol::messages::Recovery;
 use ottla_lesson::{CheckOptions, ErrorIndex, LessonDefinition, LessonError, glossary, parse_glossary};
 use std::{
+    ops::Range,
     path::{Path, PathBuf},
     process::ExitCode,
 };
@@ -17,7 +19,14 @@ pub struct Options {
     runs: Option<u32>,
     #[arg(long, help = msg!(cli_lesson_quick))]
     quick: bool,
+    #[arg(long, value_name = "N", help = msg!(cli_lesson_deviations))]
+    deviations: Option<u32>,
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = runs, help = msg!(cli_lesson_deviation_seed))]
+    seed: u32,
 }
+
+/// The deviating runs of each lesson in a full check.
+const DEFAULT_DEVIATIONS: u32 = 5;
 
 /// Parses a positive number, for `--runs` or `--seed`.
 pub fn runs(text: &str) -> Result<u32, &'static str> {
@@ -60,14 +69,22 @@ pub fn main(options: &Options) -> ExitCode {
             return ExitCode::from(2);
         }
     };
-    let mut failed = 0;
+    let (mut failed, mut recoveries) = (0, Vec::new());
+    let deviations = options.deviations.unwrap_or(if options.quick { 0 } else { DEFAULT_DEVIATIONS });
+    let seeds = u64::from(options.seed)..u64::from(options.seed) + u64::from(deviations);
     let check_options = CheckOptions { errors: errors.as_ref(), max_runs: options.runs, is_quick: options.quick };
-    let check = |path: &Path| findings(path, check_options);
-    ottla_files::each(&lessons, ottla_files::processors(), check, |path, findings| {
+    let check = |path: &Path| check_file(path, check_options, seeds.clone());
+    ottla_files::each(&lessons, ottla_files::processors(), check, |path, (findings, finished)| {
+        recoveries.extend(finished);
         print(format_args!("{} {}", if findings.is_empty() { "ok  " } else { "FAIL" }, path.display()));
         findings.iter().for_each(|finding| print(format_args!("       {finding}")));
         failed += usize::from(!findings.is_empty());
     });
+    if options.deviations.is_some() {
+        let count = |recovery| recoveries.iter().filter(|other| **other == Some(recovery)).count();
+        let [undone, restarted, replaced] = [Recovery::Undo, Recovery::RestartStep, Recovery::LessonCluster].map(count);
+        print(msg!(cli_lesson_deviation_summary, runs = recoveries.len(), undone, restarted, replaced));
+    }
     print(msg!(cli_lesson_summary, passed = lessons.len() - failed, failed));
     if failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
@@ -77,7 +94,8 @@ fn read_error_index(path: &Path) -> Result<ErrorIndex, String> {
     ErrorIndex::parse(&text).map_err(|error| format!("{}: {error}", path.display()))
 }
 
-fn findings(path: &Path, options: CheckOptions<'_>) -> Vec<String> {
+/// A lesson's problems, and the recovery that each of its finished deviating runs needed.
+fn check_file(path: &Path, options: CheckOptions<'_>, seeds: Range<u64>) -> (Vec<String>, Vec<Option<Recovery>>) {
     // Prefer the glossary in the lesson's folder, so that an author's edits apply without a rebuild.
     let glossary_path = path.with_file_name("glossary.toml");
     let terms = if glossary_path.is_file() {
@@ -85,9 +103,13 @@ fn findings(path: &Path, options: CheckOptions<'_>) -> Vec<String> {
     } else {
         glossary()
     };
-    match (LessonDefinition::load(path), terms) {
-        (Ok(lesson), Ok(terms)) => lesson.check(&terms, options).into_iter().map(|f| f.0).collect(),
-        (Err(error), _) => vec![error.to_string()],
-        (_, Err(reason)) => vec![reason],
-    }
+    let (lesson, terms) = match (LessonDefinition::load(path), terms) {
+        (Ok(lesson), Ok(terms)) => (lesson, terms),
+        (Err(error), _) => return (vec![error.to_string()], Vec::new()),
+        (_, Err(reason)) => return (vec![reason], Vec::new()),
+    };
+    let findings = lesson.check(&terms, options);
+    // Deviations would only repeat a problem of the lesson's own run.
+    let report = if findings.is_empty() { lesson.check_deviations(seeds) } else { Default::default() };
+    (findings.into_iter().chain(report.findings).map(|finding| finding.0).collect(), report.finished)
 }

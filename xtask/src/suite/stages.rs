@@ -86,9 +86,9 @@ pub const SLOW: &[Stage] = &[
     },
     Stage {
         name: "lessons-all",
-        about: "The full check of every lesson, with all seeds",
+        about: "The full check of every lesson, with all seeds and 30 deviating runs each",
         needs: &[ReleaseBinary],
-        check: || ottla("release", &format!("{LESSON_CHECK} lessons")),
+        check: || ottla("release", &format!("{LESSON_CHECK} --deviations 30 lessons")),
     },
     Stage {
         name: "verdicts",

@@ -1,5 +1,5 @@
 //! Generates attempts that test each task's verdict. Wrong attempts must be rejected with feedback, and equivalent
-//! solutions must be accepted. After a wrong attempt, the lesson must still be winnable or offer a step to go back to.
+//! solutions must be accepted.
 
 use crate::{
     Block, CommandHint, Finding, Step,
@@ -44,7 +44,8 @@ pub(crate) fn check_attempts<'l>(tester: &'l Tester<'l>, mut lab: Lab) -> Vec<Fi
         let how = "with other terminals, option order, record text and free names";
         findings.push(Finding(format!("{how}: {}", Finding::from(blocked).0)));
     }
-    findings.extend(check_wrong_attempts(ScriptedLearner::quick(tester, lab)).err());
+    let check = if tester.lesson.is_rehearsed() { check_each_task } else { check_wrong_attempts };
+    findings.extend(check(ScriptedLearner::quick(tester, lab)).err());
     findings
 }
 
@@ -60,13 +61,17 @@ fn check_valid_variations(mut learner: ScriptedLearner<'_>) -> Result<(), Blocke
                 if let Some(free) = program.free() {
                     text = text.replace(&free.written, &free.written.replace(&free.value, "my-own-name"));
                 }
-                text = text.split_inclusive(['|', '&', ';', '\n']).map(reverse_options).collect();
+                text = with_reversed_options(&text);
             }
             _ => {}
         }
         learner.complete(&Task { terminal, text, ..task })?;
     }
     Ok(())
+}
+
+pub(crate) fn with_reversed_options(command: &str) -> String {
+    command.split_inclusive(['|', '&', ';', '\n']).map(reverse_options).collect()
 }
 
 /// Reverses the long options of a simple command, unless it has subcommands or other positional arguments.
@@ -80,8 +85,18 @@ fn reverse_options(part: &str) -> String {
     options.join(" --") + &part[command.len()..]
 }
 
-/// Makes wrong attempts before every task. If they block the lesson, it must report that, and restarting the step that
-/// it offers must unblock it.
+/// Makes the wrong attempts at each task in a copy of the run. The `stray` module proves the recovery from mistakes.
+fn check_each_task(mut learner: ScriptedLearner<'_>) -> Result<(), Finding> {
+    while let Some((block, task)) = learner.next_task()? {
+        check_refusals(&mut learner.clone(), block, &task)
+            .map_err(|text| Finding(format!("{:?}: {text}", task.text)))?;
+        learner.complete(&task)?;
+    }
+    Ok(())
+}
+
+/// Makes wrong attempts before every task of a lesson that is not rehearsed. If they block the lesson, it must report
+/// that, and restarting the step that it offers must unblock it.
 fn check_wrong_attempts(mut learner: ScriptedLearner<'_>) -> Result<(), Finding> {
     // The learner's state at the start of each step, and the first task whose wrong attempts have not been made yet.
     let mut step_starts: Vec<ScriptedLearner<'_>> = Vec::new();
@@ -136,6 +151,10 @@ fn check_refusals(learner: &mut ScriptedLearner<'_>, block: &Block, task: &Task)
         let has_effect = task.effect.is_some() && trial.is_done(&status) && trial.session.overruled.is_none();
         if !has_effect || !matches!(attempt, Attempt::Variation(_) | Attempt::Interrupt) {
             return Err(format!("{name} {problem}"));
+        }
+        // If such an attempt spoils a later step, its rehearsal offers a recovery.
+        if trial.session.verdict().is_rehearsed {
+            continue;
         }
         // Earlier wrong attempts may be what blocks the lesson.
         let mut control = learner.clone();

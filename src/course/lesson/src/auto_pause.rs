@@ -102,16 +102,16 @@ impl AutoPause {
         self.reason = None;
     }
 
-    /// Updates the questions from the session. A question is reached when the tasks and goals before it are done.
+    /// Updates the questions from the session. A question is reached when the tasks and steps before it are done.
     pub fn sync_with(&mut self, session: &Session) {
-        let (step, next_task, has_goals) = (session.step(), session.next_task(), session.has_reached_step_goals());
+        let (step, next_task, is_done) = (session.step(), session.next_task(), session.phase().is_done());
         if next_task != self.next_task {
             // The programs of earlier tasks run in the background of the lesson. The learner is not waiting for them.
             self.terminals.drain(..self.terminals.len().saturating_sub(usize::from(self.is_last_input_typed)));
         }
         (self.step, self.next_task) = (step, next_task);
         for question in &mut self.questions {
-            let is_due = question.step == step || (question.step > step && has_goals);
+            let is_due = question.step == step || (question.step > step && is_done);
             question.is_reached = next_task >= question.tasks_before && is_due;
         }
     }
@@ -133,6 +133,10 @@ impl AutoPause {
         if self.reason == Some(PauseReason::Answer(number)) {
             self.reason = None;
         }
+    }
+
+    pub(crate) fn answer_all(&mut self) {
+        self.questions.clear();
     }
 
     /// Resumes time on the learner's request. The conditions that currently pause it are disabled for this lab.

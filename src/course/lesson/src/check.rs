@@ -6,7 +6,7 @@
 use crate::{
     AutoPause, Block, ErrorIndex, Lesson, LessonDefinition, PauseReason, Session, Step, Term,
     alternatives::check_alternatives, attempts::check_attempts, audit::Audit, check_code::Tester, code::upload,
-    glossary, lint::lint, scripted_learner::ScriptedLearner,
+    glossary, lint::lint, rehearsal::play_reference, scripted_learner::ScriptedLearner, stray::check_unchanged_runs,
 };
 use ottla_collections::StableSort;
 use ottla_lab::{Lab, protocol::LabInput};
@@ -173,8 +173,14 @@ fn check_steps<'l>(tester: &'l Tester<'l>, lab: &Lab, options: CheckOptions<'_>)
     if has_checks {
         findings.extend(check_alternatives(tester, lab.clone(), options.is_quick));
     }
+    if lesson.is_rehearsed() {
+        findings.extend(play_reference(lesson, lab.clone(), u32::MAX, |_| {}).err());
+    }
     if options.is_quick {
         return findings;
+    }
+    if lesson.is_rehearsed() {
+        findings.extend(check_unchanged_runs(tester, lab));
     }
     let mut slow = ScriptedLearner::slow(tester, lab.clone());
     slow.audit = has_passed_audit.then(|| Audit::new(lesson, false));
@@ -200,7 +206,7 @@ fn terminal_output(lab: &mut Lab) -> String {
     chunks.into_iter().filter(|chunk| chunk.stream != TerminalStream::Typed).map(|chunk| chunk.text).collect()
 }
 
-/// Checks that the lesson starts unsolved and without feedback, and that each goal has three hints.
+/// Checks that the lesson starts unsolved and without feedback, and that each goal with a condition has three hints.
 fn check_initial_state(lesson: &LessonDefinition, lab: &Lab) -> Vec<Finding> {
     let mut session = Session::from_definition(lesson.clone(), BTreeSet::new());
     let (goals, feedback) = session.evaluate_goals(lab);
@@ -209,11 +215,7 @@ fn check_initial_state(lesson: &LessonDefinition, lab: &Lab) -> Vec<Finding> {
         findings.push(Finding("all goals are already met at the start".into()));
     }
     findings.extend(feedback.into_iter().map(|text| Finding(format!("feedback is shown before any input: {text}"))));
-    for goal in &lesson.goals {
-        (0..3).for_each(|_| session.hint(&goal.id));
-    }
-    let without_three_hints =
-        session.evaluate_goals(lab).0.into_iter().filter(|goal| goal.more_hints > 0 || goal.hints.len() != 3);
+    let without_three_hints = lesson.goals.iter().filter(|goal| !goal.is_step_goal() && goal.hints.len() != 3);
     findings
         .extend(without_three_hints.map(|goal| Finding(format!("the goal {:?} does not have three hints", goal.id))));
     findings
@@ -371,7 +373,7 @@ S
             ("{{2:", "{{3:", "its placeholders have the values [\"2\"]"),
             ("holds =", "unusual = true\nholds =", "marked as unusual"),
             ("lane:t-1", "lane:t-2", "the diagram does not show lane:t-2"),
-            (" --partitions N", "", "Topic t has 1 partition, and this lesson needs 2."),
+            (" --partitions N", "", "Topic t has 1 partition instead of 2."),
             (
                 "when = \"partitions t =",
                 "when = \"partitions t >=",

@@ -1,9 +1,13 @@
 //! The part of `ottla lesson check` that runs the fault test on a lesson's starter, solution and wrong solutions.
 
-use crate::{Finding, LessonDefinition, TestResult, code::violation_named};
+use crate::{
+    Finding, LessonDefinition, Session, TestResult, code::upload, code::violation_named, task::CodeRequirement,
+};
 use ottla_collections::OrderedMap;
+use ottla_lab::Lab;
 use ottla_lab::fault_test::{FaultTest, RunResult};
 use ottla_prose::{SOLUTION, STARTER, TestTask};
+use ottla_view::LabInput;
 use ottla_view::Violation;
 use std::{cell::RefCell, collections::BTreeMap};
 
@@ -21,6 +25,19 @@ pub(crate) struct Tester<'l> {
 impl<'l> Tester<'l> {
     pub(crate) fn new(lesson: &'l LessonDefinition, max_runs: Option<u32>) -> Tester<'l> {
         Tester { lesson, max_runs, tests: RefCell::default() }
+    }
+
+    /// Does a code task: records the result of its test, or returns the input that makes the lesson's own edit.
+    pub(crate) fn perform(&self, task: &CodeRequirement, lab: &Lab, session: &mut Session) -> Option<LabInput> {
+        match task {
+            CodeRequirement::Edit { file, version, .. } => {
+                Some(upload(file, self.lesson.code.get(version, file).unwrap_or_default()))
+            }
+            CodeRequirement::Test(test) => {
+                session.record_result(self.result(&self.lesson.files_in(lab), test));
+                None
+            }
+        }
     }
 
     /// The first failing run with `violation`, or with any violation if it is `None`. At most `max_runs` runs are searched.

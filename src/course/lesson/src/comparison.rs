@@ -148,7 +148,7 @@ mod tests {
             ("a b = -1..5", "5", "6", "-1 to 5"),
             ("a >= 2", "2", "none", "at least 2"),
             ("a <= 2", "-7", "3", "at most 2"),
-            ("isr t has 1,3", "3,2,1", "1,33", "it to include 1, 3"),
+            ("isr t has 1,3", "3,2,1", "1,33", "a list with 1, 3"),
             ("output ~ ^a = b$", "x\na = b\n", "a = bc", "something else"),
         ] {
             let comparison = Comparison::parse(text).unwrap();

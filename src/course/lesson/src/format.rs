@@ -4,12 +4,14 @@
 
 use crate::{
     Challenge, LessonDefinition, Predicate, WrongCode,
+    goals::{self, WrittenGoal},
     step::{Step, StepError},
 };
 use ottla_collections::OrderedSet;
 use ottla_lab::{KafkaVersion, LabConfig, fault_test::TestSpec};
 use ottla_prose::{
     Actor, Block, Experiment, LessonCode, LessonFile, Staging, StepHead, blocks, read_lesson, split_front_matter,
+    split_lesson,
 };
 use ottla_text::plain;
 use serde::{Deserialize, de::IgnoredAny};
@@ -158,7 +160,7 @@ pub(crate) struct Head {
     #[serde(default)]
     actor: Vec<Actor>,
     #[serde(default)]
-    goal: Vec<Goal>,
+    goal: Vec<WrittenGoal>,
     #[serde(default)]
     wrong: Vec<WrongSolution>,
     #[serde(default)]
@@ -242,8 +244,9 @@ impl LessonDefinition {
     /// Fails if the file is malformed or incomplete.
     pub fn parse(text: &str) -> Result<LessonDefinition, LessonError> {
         let text = plain(text);
-        let (head, body) = split_front_matter(&text).ok_or(LessonError::NoHead)?;
-        let head: Head = toml::from_str(head).map_err(Box::new)?;
+        split_front_matter(&text).ok_or(LessonError::NoHead)?;
+        let (head, body) = split_lesson(&text).map_err(LessonError::Body)?;
+        let head: Head = toml::from_str(&head).map_err(Box::new)?;
         let mut lesson = Self::from_parts(head, blocks(body).map_err(LessonError::Body)?)?;
         lesson.staging = Staging::parse(&text).map_err(LessonError::Missing)?;
         lesson.revision = ottla_prose::Revision::parse(&text).map_err(LessonError::Missing)?;
@@ -259,7 +262,7 @@ impl LessonDefinition {
         let steps = |all: &[String]| all.iter().map(|text| Step::parse(text)).collect::<Result<Vec<_>, _>>();
         let solution = if head.solution.is_empty() { solution_from_tasks(&blocks) } else { steps(&head.solution)? };
         let wrong = head.wrong.iter().map(|solution| Ok((solution.name.clone(), steps(&solution.run)?)));
-        let lesson = Lesson {
+        let mut lesson = Lesson {
             solution,
             wrong: wrong.collect::<Result<_, StepError>>()?,
             code: LessonCode::take(&mut blocks),
@@ -271,7 +274,7 @@ impl LessonDefinition {
             covers: head.covers,
             lab: head.lab,
             setup: head.setup,
-            goals: head.goal,
+            goals: Vec::new(),
             answers: head.answer,
             waits: head.wait,
             missed: head.missed,
@@ -281,6 +284,7 @@ impl LessonDefinition {
             conceal_until: head.conceal_until,
             challenge: None,
         };
+        lesson.goals = goals::complete(head.goal, &lesson);
         let lesson = match head.challenge {
             Some(table) => Challenge::attach(table, lesson)?,
             None => lesson,
@@ -311,7 +315,14 @@ impl Lesson {
         if self.goals.is_empty() || (self.solution.is_empty() && !has_code_tasks) {
             return missing("a lesson needs at least one goal and a solution");
         }
-        if self.goals.iter().any(|goal| goal.hints.len() != 3) {
+        if self.goals.iter().any(Goal::is_step_goal) && (!self.is_rehearsed() || self.steps().next().is_none()) {
+            return missing("in a lesson with code or without steps, each goal is a [[goal]] with a `when`");
+        }
+        let ids: OrderedSet<&String> = self.goals.iter().map(|goal| &goal.id).collect();
+        if self.is_rehearsed() && ids.len() < self.goals.len() {
+            return missing("two goals have the same ID");
+        }
+        if self.goals.iter().any(|goal| goal.hints.len() > 3 || (goal.hints.len() < 3 && !goal.is_step_goal())) {
             return missing("each goal needs three hints: a clue, the command's syntax and the full command");
         }
         if !self.blocks.iter().any(|block| matches!(block, Block::Predict { .. })) {

@@ -21,11 +21,15 @@ mod experiment;
 mod facts;
 mod format;
 mod glossary;
+mod goals;
 mod hints;
 mod information;
 mod lint;
 mod measure;
+mod page_learner;
 mod places;
+mod recovery;
+mod rehearsal;
 mod results;
 mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
@@ -38,6 +42,7 @@ mod scripted_learner;
 mod security;
 mod session;
 mod step;
+mod stray;
 mod task;
 mod trial;
 
@@ -62,8 +67,11 @@ pub use predicate::{
     PresentPredicate, ReadingPredicate, RecordPredicate, ReplicationPredicate, Retention, SegmentPredicate,
     TestPredicate, ToolPredicate, TopicPredicate, Verdict,
 };
+pub use recovery::{Moment, PREVIOUS_FOLDER, complete_recovery};
+pub use rehearsal::{LessonRun, ReferenceRun, Rehearsed, Rehearser, Retry, RunHistory};
 pub use session::{GoalState, SavedSession, Session};
 pub use step::{Step, StepError};
+pub use stray::StrayReport;
 
 #[allow(deprecated)]
 pub use ottla_prose::Given;

@@ -24,6 +24,9 @@ pub(crate) fn lint(lesson: &Lesson, glossary: &[Term]) -> Vec<Finding> {
         problems.push("the lesson has no [[wrong]] sequence or wrong solution".to_owned());
     }
     problems.extend(check_steps(lesson));
+    if lesson.is_rehearsed() {
+        problems.extend(check_advice(lesson));
+    }
     problems.extend(check_wording(lesson, glossary));
     problems.into_iter().map(Finding).collect()
 }
@@ -68,6 +71,22 @@ fn check_steps(lesson: &Lesson) -> Vec<String> {
         problems.push("only :::objective may come before the first :::step".to_owned());
     }
     problems
+}
+
+/// Checks that no feedback names a recovery. A rehearsal chooses that, so the text could contradict the main button.
+fn check_advice(lesson: &Lesson) -> Vec<String> {
+    const PHRASES: [&str; 5] = ["restart the step", "restart this step", "restart the lesson", "undo ", "go back "];
+    let mut texts: Vec<&String> = lesson.answers.iter().map(|answer| &answer.say).collect();
+    for block in &lesson.blocks {
+        if let Block::Check(check) = block {
+            texts.extend(check.advice.iter().chain(check.mistakes.iter().map(|(_, text)| text)));
+        }
+    }
+    texts.retain(|text| PHRASES.iter().any(|phrase| text.to_lowercase().contains(phrase)));
+    texts
+        .into_iter()
+        .map(|text| format!("remove the advice on undoing or restarting, which the main button offers: {text}"))
+        .collect()
 }
 
 /// Checks that emphasized terms are in the glossary, that there are no exclamation marks, and that Kafka's
@@ -153,7 +172,22 @@ mod tests {
     #[test]
     fn every_lesson_of_the_course_passes() {
         for id in course().iter().flat_map(crate::Chapter::ids) {
-            assert_eq!(lint(&Lesson::by_id(id).unwrap(), &glossary().unwrap()), [], "{id}");
+            let lesson = Lesson::by_id(id).unwrap();
+            assert_eq!(lint(&lesson, &glossary().unwrap()), [], "{id}");
+            let has_one_judge = lesson.missed.is_empty() && lesson.goals.iter().all(crate::Goal::is_step_goal);
+            assert!(
+                has_one_judge || !lesson.files.is_empty(),
+                "{id}: use :::goal, and a premise in place of [[missed]]"
+            );
+        }
+    }
+
+    #[test]
+    fn reports_advice_that_names_a_recovery() {
+        let mut lesson = Lesson::by_id("offsets").unwrap();
+        for (text, count) in [("Restart the broker.", 0), ("Restart the step, and use 2.", 1), ("Then undo it.", 1)] {
+            lesson.answers[0].say = text.to_owned();
+            assert_eq!(check_advice(&lesson).len(), count, "{text}");
         }
     }
 

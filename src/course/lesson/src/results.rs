@@ -1,10 +1,11 @@
 //! Evaluates result sentences: texts that a lesson shows when their `:::when` condition holds, with values from the run
 //! in their placeholders.
 
-use crate::{Block, Facts, Lesson, Predicate, Verdict, comparison::SyntaxError, measure::Measure};
+use crate::{Block, Facts, Lesson, Predicate, Verdict, comparison::SyntaxError, measure::Measure, messages::msg};
 use ottla_prose::Condition;
+use ottla_view::messages::StepResult;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The condition of one sentence, and its position in the lesson.
 #[derive(Clone, Debug, Default)]
@@ -14,7 +15,8 @@ pub(crate) struct Claim {
     tasks_before: u32,
     /// Whether no task of its step follows it.
     is_last: bool,
-    holds: Option<Predicate>,
+    is_unusual: bool,
+    pub(crate) holds: Option<Predicate>,
     measures: Vec<Measure>,
 }
 
@@ -22,7 +24,7 @@ impl Claim {
     pub(crate) fn parse(condition: &Condition) -> Result<Claim, SyntaxError> {
         let holds = condition.holds.as_deref().map(serde_json::from_str).transpose()?;
         let measures = condition.values.iter().map(|(_, measure)| Measure::parse(measure)).collect::<Result<_, _>>()?;
-        Ok(Claim { holds, measures, ..Claim::default() })
+        Ok(Claim { holds, measures, is_unusual: condition.unusual, ..Claim::default() })
     }
 
     /// The values of its placeholders, or why the sentence is not true.
@@ -31,7 +33,16 @@ impl Claim {
             return Err(reason);
         }
         let values = self.measures.iter().map(|measure| measure.read(facts)).collect::<Option<_>>();
-        values.ok_or_else(|| "a placeholder has no value".to_owned())
+        values.ok_or_else(|| msg!(result_without_value).to_owned())
+    }
+
+    /// Whether it is true, apart from what a program must have printed.
+    pub(crate) fn holds_without_output(&self, facts: &Facts<'_>) -> bool {
+        let is_met = |part: &Predicate| matches!(part, Predicate::Shown(_)) || part.verdict(facts).is_done();
+        match &self.holds {
+            Some(Predicate::All(parts)) => parts.iter().all(is_met),
+            other => other.iter().all(is_met),
+        }
     }
 }
 
@@ -53,6 +64,32 @@ pub(crate) fn claims(lesson: &Lesson) -> Vec<Claim> {
         }
     }
     claims
+}
+
+/// The sentences after a step's last task, with their numbers.
+fn closing_claims(claims: &[Claim], step: u32) -> impl Iterator<Item = (u32, &Claim)> {
+    (0..).zip(claims).filter(move |(_, claim)| claim.step == step && claim.is_last)
+}
+
+/// A step's result: its last sentence about the lesson's own run, if no task follows that.
+pub(crate) fn expected_result(claims: &[Claim], step: u32) -> Option<(u32, &Claim)> {
+    closing_claims(claims, step).filter(|(_, claim)| !claim.is_unusual).last()
+}
+
+/// The result of a step that has shown the sentences in `seen`. It is the expected one only if none of the usual sentences
+/// was skipped, such as one about a wait. Once the step `has_ended`, any sentence counts as another result.
+pub(crate) fn result_of_step(claims: &[Claim], step: u32, seen: &BTreeSet<u32>, has_ended: bool) -> StepResult {
+    let last = expected_result(claims, step).map(|(number, _)| number);
+    let completes_step = |(number, claim): (u32, &Claim)| {
+        seen.contains(&number) && (claim.is_unusual || has_ended || Some(number) == last)
+    };
+    if closing_claims(claims, step).all(|(number, claim)| claim.is_unusual || seen.contains(&number)) {
+        StepResult::Expected
+    } else if closing_claims(claims, step).any(completes_step) {
+        StepResult::Other
+    } else {
+        StepResult::Missing
+    }
 }
 
 /// The sentences that are shown, by number, with their values.
@@ -87,6 +124,10 @@ impl Results {
                 Err(_) => {}
             }
         }
+    }
+
+    pub(crate) fn numbers(&self) -> impl Iterator<Item = u32> {
+        self.0.keys().copied()
     }
 
     pub(crate) fn to_vec(&self) -> Vec<(u32, Vec<String>)> {

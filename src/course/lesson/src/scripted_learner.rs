@@ -1,21 +1,19 @@
 //! A scripted learner for `lesson check`, who goes through the steps as the page allows: a task must be accepted before the
-//! next one, and a step's goals must be reached before the next step.
+//! next one, and a step must be complete before the next step. It never recovers, so it shows where a lesson's text is wrong.
 
 use crate::{
     AutoPause, Block, Finding, PauseReason, Session, Step,
     audit::Audit,
     check::{READING_MS, STEP_DELAY_MS, quote_start},
     check_code::Tester,
-    code::upload,
     progress::STUCK_MS,
+    rehearsal::POLL_MS,
     task::{CodeRequirement, Task},
 };
 use ottla_lab::Lab;
-use ottla_view::{LabInput, LessonStatus, Mistake, TerminalStream};
+use ottla_view::{LabInput, LessonStatus, Mistake, TerminalStream, messages::StepPhase};
 use std::collections::BTreeSet;
 
-/// The interval at which the lesson's status is polled while waiting.
-const POLL_MS: u64 = 500;
 /// How long a result sentence may take to become true.
 const RESULT_TIMEOUT_MS: u64 = 30_000;
 
@@ -105,17 +103,6 @@ impl<'l> ScriptedLearner<'l> {
         self.audit = lookahead.audit;
     }
 
-    /// Waits until `is_enough` accepts the numbers of the result sentences that are shown, or until the timeout.
-    pub(crate) fn await_results(&mut self, is_enough: impl Fn(&[u32]) -> bool) -> Vec<(u32, Vec<String>)> {
-        for _ in 0..RESULT_TIMEOUT_MS / POLL_MS {
-            if is_enough(&self.status().results.iter().map(|(number, _)| *number).collect::<Vec<_>>()) {
-                break;
-            }
-            self.wait_ms(POLL_MS);
-        }
-        self.status().results
-    }
-
     /// Waits for the verdict on a wrong attempt, which must be a refusal with feedback or a report that the step is stuck.
     pub(crate) fn expect_refusal(&mut self) -> Result<(), &'static str> {
         let is_explained = |status: &LessonStatus| {
@@ -173,23 +160,14 @@ impl<'l> ScriptedLearner<'l> {
     }
 
     fn next_step(&mut self) -> Result<(), Blocked> {
-        self.wait_until(|learner, _| learner.steps == 0 || learner.session.has_reached_step_goals()).map_err(
-            |status| {
-                let goals = self.session.evaluate_goals(&self.lab).0.into_iter().filter(|goal| !goal.done);
-                let step_goals = self
-                    .tester
-                    .lesson
-                    .steps()
-                    .nth(status.step as usize)
-                    .map(|step| &step.goals[..])
-                    .unwrap_or_default();
-                let missing: Vec<String> = goals
-                    .filter(|goal| step_goals.contains(&goal.id))
-                    .map(|goal| format!("{}: {}", goal.id, goal.missing))
-                    .collect();
-                self.blocked(status, &format!("the tasks are done, but goals are not met: {}", missing.join("; ")))
-            },
-        )?;
+        self.wait_until(|learner, _| learner.steps == 0 || learner.may_leave_step()).map_err(|status| {
+            let verdict = self.session.verdict();
+            let missing = if verdict.is_rehearsed { "the result does not appear" } else { "goals are not met" };
+            self.blocked(
+                status,
+                &format!("the tasks are done, but {missing}: {}", verdict.cause.as_deref().unwrap_or_default()),
+            )
+        })?;
         if self.steps > 0 {
             self.await_texts(self.tasks);
         }
@@ -268,19 +246,28 @@ impl<'l> ScriptedLearner<'l> {
         last.iter().map(|chunk| chunk.text.as_str()).collect()
     }
 
-    /// Makes the lesson's own edit, or runs the test.
     fn do_code_task(&mut self, task: &CodeRequirement) {
-        let lesson = self.tester.lesson;
-        match task {
-            CodeRequirement::Edit { file, version, .. } => {
-                let input = upload(file, lesson.code.get(version, file).unwrap_or_default());
-                self.auto_pause.iter_mut().for_each(|auto_pause| auto_pause.record_input(&input, self.lab.now()));
-                self.lab.apply(&input);
-            }
-            CodeRequirement::Test(test) => {
-                self.session.record_result(self.tester.result(&lesson.files_in(&self.lab), test))
-            }
+        if let Some(edit) = self.tester.perform(task, &self.lab, &mut self.session) {
+            self.auto_pause.iter_mut().for_each(|auto_pause| auto_pause.record_input(&edit, self.lab.now()));
+            self.lab.apply(&edit);
         }
+    }
+
+    /// A step that is not rehearsed ends with or without its result, so there is no need to wait for that.
+    fn may_leave_step(&self) -> bool {
+        match self.session.verdict().is_rehearsed {
+            true => self.session.phase().is_done(),
+            false => self.session.has_reached_step_goals(),
+        }
+    }
+
+    /// Whether a sentence is due, which may be true only for a moment.
+    fn awaits_sentence(&self) -> bool {
+        let is_last_task =
+            self.session.tasks().get(self.tasks as usize).is_none_or(|next| next.step != self.session.step());
+        let awaits_result = is_last_task && !matches!(self.session.phase(), StepPhase::Done(_) | StepPhase::Refused);
+        (self.session.verdict().is_rehearsed && awaits_result)
+            || self.audit.as_ref().is_some_and(|audit| audit.awaits(self.session.step(), self.tasks))
     }
 
     /// Whether the current task is done.
@@ -332,7 +319,7 @@ impl<'l> ScriptedLearner<'l> {
     }
 
     pub(crate) fn status(&mut self) -> LessonStatus {
-        self.session.evaluate_goals(&self.lab);
+        self.session.update_goals(&self.lab);
         self.session.reveal_if_due(&mut self.lab);
         let is_paused =
             self.auto_pause.as_ref().is_some_and(|auto_pause| auto_pause.reason() == Some(PauseReason::Step));
@@ -350,8 +337,7 @@ impl<'l> ScriptedLearner<'l> {
 
     /// Lets this much of the learner's time pass.
     pub(crate) fn wait_ms(&mut self, mut ms: u64) {
-        // A sentence may be true only for a moment.
-        while ms > 0 && self.audit.as_ref().is_some_and(|audit| audit.awaits(self.session.step(), self.tasks)) {
+        while ms > 0 && self.awaits_sentence() {
             self.advance(ms.min(POLL_MS));
             self.status();
             ms = ms.saturating_sub(POLL_MS);

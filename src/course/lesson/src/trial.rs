@@ -6,12 +6,15 @@ use crate::{
     audit::strip_tags,
     check::open_lab,
     check_code::Tester,
-    scripted_learner::{Blocked, ScriptedLearner},
-    task::{TERMINALS, Task},
+    page_learner::PageLearner,
+    rehearsal::{LessonRun, POLL_MS, REFERENCE_PACE_MS},
 };
 use ottla_prose::{Condition, fill_values};
-use ottla_view::{LabInput, messages::Leftovers};
+use ottla_view::messages::Recovery;
+use std::collections::BTreeMap;
 
+/// How long the report waits for a sentence.
+const SENTENCE_TIMEOUT_MS: u64 = 30_000;
 /// The virtual time after each line of an attempt.
 const LINE_MS: u64 = 1_500;
 /// How many of the last lines of an attempt's output are reported.
@@ -27,30 +30,29 @@ impl LessonDefinition {
     pub fn try_tasks(&self, script: &str, is_verbose: bool) -> Result<String, Finding> {
         let attempts = parse(script)?;
         let tester = Tester::new(self, Some(10));
-        let mut learner = ScriptedLearner::quick(&tester, open_lab(self)?);
-        while learner.lab.running().len() < TERMINALS as usize {
-            learner.lab.apply(&LabInput::OpenTerminal);
-        }
-        let (mut starts, mut reference_sentences, mut report) = (Vec::new(), Vec::new(), Vec::new());
-        while let Some((_, task)) = learner.next_task()? {
-            learner.lab.take_chunks();
-            starts.push((learner.clone(), task.clone()));
-            learner.complete(&task)?;
-            reference_sentences.push(sentences(&learner, &task));
+        let mut learner = PageLearner::new(&tester, open_lab(self)?, REFERENCE_PACE_MS);
+        let (mut starts, mut reference_sentences, mut report) = (BTreeMap::new(), BTreeMap::new(), Vec::new());
+        while let Some(task) = learner.next_task()? {
+            learner.run_mut().lab.take_chunks();
+            starts.insert(task as usize + 1, (task, learner.clone()));
+            learner.play_task(task)?;
+            let shown = sentences(learner.run(), task);
+            let recovered = recoveries(&mut learner);
             if attempts.is_empty() {
-                report.push(heading(&learner, &task));
-                report.extend(output(&mut learner, is_verbose));
-                report.extend(reference_sentences.last().into_iter().flatten().cloned());
+                report.push(heading(learner.run(), task));
+                report.extend([recovered, output(&mut learner, is_verbose), shown.clone()].concat());
             }
+            reference_sentences.insert(task, shown);
         }
         for (number, lines) in attempts {
-            let start = number.checked_sub(1).and_then(|index| starts.get(index));
-            let (mut learner, task) = start.cloned().ok_or_else(|| Finding(format!("there is no task {number}")))?;
-            report.push(heading(&learner, &task));
-            attempt(&mut learner, &task, &lines, is_verbose, &mut report)?;
-            if let Err(blocked) = finish(&mut learner, task, &reference_sentences, is_verbose, &mut report) {
-                report.push(format!("blocked: {}", Finding::from(blocked).0));
-                report.extend(feedback(&learner));
+            let (task, mut learner) =
+                starts.get(&number).cloned().ok_or_else(|| Finding(format!("there is no task {number}")))?;
+            report.push(heading(learner.run(), task));
+            attempt(&mut learner, task, &lines, is_verbose, &mut report)?;
+            if let Err(Finding(problem)) = finish(&mut learner, task, &reference_sentences, is_verbose, &mut report) {
+                report.extend(recoveries(&mut learner));
+                report.push(format!("blocked: {problem}"));
+                report.extend(feedback(learner.run()));
             }
         }
         Ok(report.join("\n"))
@@ -70,93 +72,121 @@ fn parse(script: &str) -> Result<Vec<(usize, Vec<&str>)>, Finding> {
     Ok(attempts)
 }
 
-fn heading(learner: &ScriptedLearner<'_>, task: &Task) -> String {
-    format!("== task {} in step {}, terminal {}", learner.task_number() + 1, task.step + 1, task.terminal + 1)
+fn heading(run: &LessonRun, number: u32) -> String {
+    let task = &run.session.tasks()[number as usize];
+    format!("== task {} in step {}, terminal {}", number + 1, task.step + 1, task.terminal + 1)
 }
 
 fn attempt(
-    learner: &mut ScriptedLearner<'_>,
-    task: &Task,
+    learner: &mut PageLearner<'_>,
+    task: u32,
     lines: &[&str],
     is_verbose: bool,
     report: &mut Vec<String>,
 ) -> Result<(), Finding> {
+    let terminal = learner.run().session.tasks()[task as usize].terminal;
+    learner.wait_ms(REFERENCE_PACE_MS);
+    learner.run_mut().lab.take_chunks();
     for line in lines {
         let step = match (*line, Step::parse(line)) {
             (_, Ok(step)) => step,
-            ("^C", _) => Step::Interrupt(task.terminal),
-            ("^D", _) => Step::EndOfInput(task.terminal),
+            ("^C", _) => Step::Interrupt(terminal),
+            ("^D", _) => Step::EndOfInput(terminal),
             (_, Err(error)) if line.starts_with("@ ") => return Err(Finding(error.to_string())),
-            _ => Step::Type(task.terminal, (*line).to_owned()),
+            _ => Step::Type(terminal, (*line).to_owned()),
         };
-        learner.perform(&step);
-        learner.wait_ms(if let Step::Sleep(seconds) = step { seconds.min(3_600) * 1000 } else { LINE_MS });
-        learner.status();
+        step.inputs(&learner.run().lab).iter().for_each(|input| learner.input(input));
+        match step {
+            Step::Sleep(seconds) => learner.play_ms(seconds.min(3_600) * 1000),
+            _ => learner.wait_ms(LINE_MS),
+        }
     }
-    let problem = learner.expect_refusal().err();
-    let status = learner.status();
+    let is_accepted = learner.await_verdict(task);
     report.extend(lines.iter().map(|line| format!("> {line}")));
+    report.extend(recoveries(learner));
     report.extend(output(learner, is_verbose));
-    let undo = if learner.session.leftovers() == Leftovers::Undoable { " (undo is offered)" } else { "" };
-    report.push(match (problem, status.task.and_then(|task| task.mistake)) {
-        (Some(problem), _) => format!("it {problem}"),
-        (None, Some(mistake)) => format!("it is refused{undo}: {mistake}"),
-        (None, None) => "the task stays open".to_owned(),
+    let (run, offer) = (learner.run(), learner.offer());
+    let has_note = run.status.task.as_ref().is_some_and(|task| task.is_ahead || task.start_first.is_some());
+    report.push(match learner.refusal() {
+        _ if run.session.overruled.is_some() => "it meets the step's goals, although the task refuses it".to_owned(),
+        _ if is_accepted => "it is accepted".to_owned(),
+        Some(refusal) if offer == Some(Recovery::Undo) => format!("it is refused (undo is offered): {refusal}"),
+        Some(refusal) => format!("it is refused: {refusal}"),
+        None if has_note || run.status.is_stuck || offer.is_some() => "the task stays open".to_owned(),
+        None => "it gets no feedback".to_owned(),
     });
-    learner.session.overruled = None;
-    report.extend(feedback(learner));
+    report.extend(feedback(run));
     Ok(())
 }
 
-/// Completes the lesson from the task `first` on, with the lesson's own commands. Reports the result sentences in the
-/// step of `first`, and later ones if they differ from `reference_sentences`, which come from a run without attempts.
-/// With `is_verbose`, it reports every task and its output.
+/// Follows the main button from the task `first` to the end of the lesson. Reports the recoveries, the result sentences
+/// in the step of `first`, and later ones if they differ from `reference_sentences`, which come from a run without
+/// attempts. With `is_verbose`, it reports every task and its output.
 fn finish(
-    learner: &mut ScriptedLearner<'_>,
-    first: Task,
-    reference_sentences: &[Vec<String>],
+    learner: &mut PageLearner<'_>,
+    first: u32,
+    reference_sentences: &BTreeMap<u32, Vec<String>>,
     is_verbose: bool,
     report: &mut Vec<String>,
-) -> Result<(), Blocked> {
-    let (step, mut next) = (first.step, Some(first));
+) -> Result<(), Finding> {
+    let (step, mut next) = (learner.run().session.step(), Some(first));
     while let Some(task) = next {
-        let status = learner.status();
-        if !learner.is_done(&status) {
-            learner.complete(&task)?;
-        }
-        let shown = sentences(learner, &task);
-        let differs = reference_sentences.get(learner.task_number() as usize) != Some(&shown);
-        if is_verbose || differs || (task.step == step && !shown.is_empty()) {
-            report.push(format!("after task {}:", learner.task_number() + 1));
+        learner.play_task(task)?;
+        report.extend(recoveries(learner));
+        let shown = sentences(learner.run(), task);
+        let differs = reference_sentences.get(&task) != Some(&shown);
+        if is_verbose || differs || (learner.run().session.step() == step && !shown.is_empty()) {
+            report.push(format!("after task {}:", task + 1));
             report.extend(output(learner, is_verbose).into_iter().filter(|_| is_verbose));
             report.extend(shown);
         }
-        next = learner.next_task()?.map(|(_, task)| task);
+        next = learner.next_task()?;
     }
+    report.extend(recoveries(learner));
     Ok(())
 }
 
-/// One report line for each result sentence after the current task, saying whether it is shown or missing. A clone of
-/// the run waits until the sentences appear or time out. A sentence marked `unusual` is not awaited, and is listed only
-/// if it is shown.
-fn sentences(learner: &ScriptedLearner<'_>, task: &Task) -> Vec<String> {
-    let texts = texts_after(learner.session.definition(), learner.task_number());
-    let mut lookahead = learner.clone();
-    let is_last =
-        lookahead.session.tasks().get(learner.task_number() as usize + 1).is_none_or(|next| next.step != task.step);
-    let _ = lookahead.wait_until(|learner, _| !is_last || learner.session.has_reached_step_goals());
-    let results = lookahead
-        .await_results(|shown| texts.iter().all(|(number, _, condition)| condition.unusual || shown.contains(number)));
-    let describe =
-        |(number, html, condition): &(u32, &str, &Condition)| match results.iter().find(|(shown, _)| shown == number) {
-            Some((_, values)) => Some(format!("  shown: {}", strip_tags(&fill_values(html, values)))),
-            None if condition.unusual => None,
-            None => {
-                let reason =
-                    lookahead.session.claims()[*number as usize].evaluate(&Facts::from_lab(&lookahead.lab)).err();
-                Some(format!("  missing: {} ({})", strip_tags(&fill_values(html, &[])), reason.unwrap_or_default()))
-            }
+/// The report lines for the recoveries since the last call.
+fn recoveries(learner: &mut PageLearner<'_>) -> Vec<String> {
+    let mut lines = Vec::new();
+    for recovered in learner.recoveries.drain(..) {
+        let action = match recovered.recovery {
+            Recovery::Undo => "undo".to_owned(),
+            Recovery::EarlierStep(step) => format!("go back to step {}", step + 1),
+            Recovery::LessonCluster => "continue with the lesson's cluster".to_owned(),
+            _ => "restart step".to_owned(),
         };
+        lines.push(format!("recovery in step {}: {action}", recovered.step + 1));
+        lines.extend((!recovered.cause.is_empty()).then(|| format!("  cause: {}", recovered.cause)));
+        lines.push(format!("  {}", recovered.report));
+    }
+    lines
+}
+
+/// One report line for each result sentence after a task, saying whether it is shown or missing. A clone of the run
+/// waits until the sentences appear or time out. A sentence marked `unusual` is not awaited, and is listed only if it is
+/// shown.
+fn sentences(run: &LessonRun, task: u32) -> Vec<String> {
+    let texts = texts_after(run.session.definition(), task);
+    let (mut lookahead, mut results) = (run.clone(), BTreeMap::new());
+    for waited_ms in (0..SENTENCE_TIMEOUT_MS).step_by(POLL_MS as usize) {
+        results.extend(lookahead.status.results.iter().cloned());
+        // The values in a sentence may still change while the learner reads it.
+        let is_read = waited_ms >= REFERENCE_PACE_MS || texts.is_empty();
+        if is_read && texts.iter().all(|(number, _, condition)| condition.unusual || results.contains_key(number)) {
+            break;
+        }
+        lookahead.advance(lookahead.lab.now().plus_millis(POLL_MS), u32::MAX);
+        lookahead.judge();
+    }
+    let describe = |(number, html, condition): &(u32, &str, &Condition)| match results.get(number) {
+        Some(values) => Some(format!("  shown: {}", strip_tags(&fill_values(html, values)))),
+        None if condition.unusual => None,
+        None => {
+            let reason = lookahead.session.claims()[*number as usize].evaluate(&Facts::from_lab(&lookahead.lab)).err();
+            Some(format!("  missing: {} ({})", strip_tags(&fill_values(html, &[])), reason.unwrap_or_default()))
+        }
+    };
     texts.iter().filter_map(describe).collect()
 }
 
@@ -179,10 +209,10 @@ fn texts_after(lesson: &LessonDefinition, task: u32) -> Vec<(u32, &str, &Conditi
 }
 
 /// The texts of the `[[answer]]` and `[[missed]]` entries that apply now.
-fn feedback(learner: &ScriptedLearner<'_>) -> Vec<String> {
-    let facts = Facts::from_lab(&learner.lab);
-    let answers = learner.session.lesson().answers.iter().filter(|answer| answer.when.verdict(&facts).is_done());
-    let missed = learner.session.missed().iter().filter(|(step, _)| *step == learner.session.step());
+fn feedback(run: &LessonRun) -> Vec<String> {
+    let facts = Facts::from_lab(&run.lab);
+    let answers = run.session.lesson().answers.iter().filter(|answer| answer.when.verdict(&facts).is_done());
+    let missed = run.session.missed().iter().filter(|(step, _)| *step == run.session.step());
     answers
         .map(|answer| &answer.say)
         .chain(missed.map(|(_, text)| text))
@@ -191,8 +221,8 @@ fn feedback(learner: &ScriptedLearner<'_>) -> Vec<String> {
 }
 
 /// What the terminals have printed since the last call: the last [`OUTPUT_LINES`] non-empty lines, or all with `is_verbose`.
-fn output(learner: &mut ScriptedLearner<'_>, is_verbose: bool) -> Vec<String> {
-    let text: String = learner.lab.take_chunks().into_iter().map(|chunk| chunk.text).collect();
+fn output(learner: &mut PageLearner<'_>, is_verbose: bool) -> Vec<String> {
+    let text: String = learner.run_mut().lab.take_chunks().into_iter().map(|chunk| chunk.text).collect();
     let lines: Vec<&str> = text.lines().filter(|line| !line.trim().is_empty()).collect();
     let skipped = if is_verbose { 0 } else { lines.len().saturating_sub(OUTPUT_LINES) };
     lines[skipped..].iter().map(|line| format!("  | {line}")).collect()
@@ -211,9 +241,13 @@ mod tests {
         let report = report("@ task 8\nfault kill 2\n\n@ task 8\nfault power-cut 1\n").unwrap();
         let attempts: Vec<&str> = report.split("== task 8 in step 4, terminal 3\n").skip(1).collect();
         let [wrong, other] = attempts[..] else { panic!("{report}") };
-        for part in
-            ["  | broker 2: killed", "it is refused (undo is offered): You caused", "  missing: The tip is lost"]
-        {
+        for part in [
+            "  | broker 2: killed",
+            "it is refused (undo is offered): You caused",
+            "recovery in step 4: undo",
+            "removed a crash (SIGKILL) of node 2.",
+            "  shown: The tip is lost",
+        ] {
             assert!(wrong.contains(part), "{part}: {wrong}");
         }
         assert!(other.contains("it is accepted") && other.contains("  shown: The tip is lost"), "{other}");

@@ -4,6 +4,11 @@ use std::mem::take;
 use super::{Source, code_list, strings, table, text_of};
 
 const PREDICATES: &str = "src/course/lesson/src/predicate";
+/// The predicates that the manual explains. It lists the others by name, because few lessons need them.
+const COMMON: &str = "all_booked allowed allowed_only brokers_up caught_up connector_running denied documents_have \
+    failing_run_opened fully_replicated key_written leader_killed link_is_cut records_indexed \
+    registry_running responses_pending test_found test_passed tool_failed tool_reported tool_runs \
+    write_refused";
 
 /// A variant of an enum, named as in lesson files.
 #[derive(Debug, PartialEq, Eq)]
@@ -39,10 +44,11 @@ pub fn scenes(sources: &[Source]) -> Option<String> {
     ))
 }
 
-/// One table for each row of the `subjects!` macro, such as `Topic: topics::TopicPredicate,`.
+/// A table of the common predicates, and one of the others by subject. Each subject is a row of the `subjects!` macro,
+/// such as `Topic: topics::TopicPredicate,`.
 pub fn predicates(sources: &[Source]) -> Option<String> {
     let list = text_of(sources, &format!("{PREDICATES}/mod.rs"))?.split_once("\nsubjects! {\n")?.1.split_once("\n}")?.0;
-    let (mut sections, mut title) = (Vec::new(), "");
+    let (mut common, mut rare, mut title) = (Vec::new(), Vec::new(), "");
     for line in list.lines().map(str::trim) {
         if let Some(doc) = line.strip_prefix("/// ") {
             title = doc.trim_end_matches('.');
@@ -50,11 +56,23 @@ pub fn predicates(sources: &[Source]) -> Option<String> {
         }
         let (file, name) = line.split_once(": ")?.1.trim_end_matches(',').split_once("::")?;
         let variants = variants(text_of(sources, &format!("{PREDICATES}/{file}.rs"))?, name)?;
-        let rows =
-            variants.into_iter().map(|variant| [format!("`{}`", variant.name), variant.fields.join(", "), variant.doc]);
-        sections.push(format!("### {title}\n\n{}", table(["Predicate", "Arguments", "True when"], rows)?));
+        let (explained, listed): (Vec<_>, Vec<_>) =
+            variants.into_iter().partition(|variant| COMMON.split(' ').any(|name| name == variant.name));
+        common.extend(
+            explained
+                .into_iter()
+                .map(|variant| [format!("`{}`", variant.name), variant.fields.join(", "), variant.doc]),
+        );
+        if !listed.is_empty() {
+            rare.push([
+                format!("{title} (`{file}.rs`)"),
+                code_list(listed.iter().map(|variant| variant.name.as_str())),
+            ]);
+        }
     }
-    Some(sections.join("\n"))
+    let (common, rare) =
+        (table(["Predicate", "Arguments", "True when"], common)?, table(["Subject", "Predicates"], rare)?);
+    Some(format!("{common}\n### Rare predicates\n\n{rare}"))
 }
 
 /// The variants of a public enum in formatted Rust.
@@ -114,13 +132,13 @@ mod tests {
     #[test]
     fn predicates_are_listed_with_their_arguments() {
         let list = "\nsubjects! {\n    /// Tools.\n    Tool: tools::ToolPredicate,\n}\n";
-        let tools = "pub enum ToolPredicate {\n    /// A tool\n    /// ran.\n    ToolRan {\n        /// Its name: any.\n        \
+        let tools = "pub enum ToolPredicate {\n    /// A tool\n    /// ran.\n    ToolRuns {\n        /// Its name: any.\n        \
                      tool: Option<u32>,\n        #[serde(default)]\n        with: Vec<i32>,\n    },\n    /// Nothing ran.\n    \
                      Idle {},\n}\n";
         let source = |file: &str, text| Source::new(&format!("{PREDICATES}/{file}.rs"), text);
-        let expected = "### Tools\n\n| Predicate | Arguments | True when |\n|---|---|---|\n\
-                        | `tool_ran` | `tool` (integer, optional), `with` ([integer], optional) | A tool ran. |\n\
-                        | `idle` |  | Nothing ran. |\n";
+        let expected = "| Predicate | Arguments | True when |\n|---|---|---|\n\
+                        | `tool_runs` | `tool` (integer, optional), `with` ([integer], optional) | A tool ran. |\n\
+                        \n### Rare predicates\n\n| Subject | Predicates |\n|---|---|\n| Tools (`tools.rs`) | `idle` |\n";
         assert_eq!(predicates(&[source("mod", list), source("tools", tools)]).as_deref(), Some(expected));
         assert_eq!(predicates(&[source("mod", list)]), None);
     }

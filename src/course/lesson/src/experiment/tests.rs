@@ -50,7 +50,7 @@ fn the_core_ideas_have_experiments() {
 #[test]
 fn adding_an_experiment_does_not_outdate_saved_progress() {
     let text = lesson_text("acks").unwrap();
-    let (start, end) = (text.find("[experiment]").unwrap(), text.rfind("+++").unwrap());
+    let (start, end) = (text.find(":::experiment").unwrap(), text.find(":::wrong").unwrap());
     let without = LessonDefinition::parse(&[&text[..start], &text[end..]].concat()).unwrap();
     assert_eq!(without.revision, LessonDefinition::by_id("acks").unwrap().revision);
 }
@@ -129,7 +129,7 @@ fn a_result_does_not_depend_on_earlier_or_cancelled_runs() {
 
 #[test]
 fn the_check_compares_sentences_plots_and_goals_with_the_results() {
-    let goal = |when: &str| format!("[experiment.goal]\ntext = \"g\"\nwhen = [\"{when}\"]\n[[experiment.handle]]");
+    let goal = |when: &str| format!("[goal]\ntext = \"g\"\nwhen = [\"{when}\"]\n[[handle]]");
     assert_eq!(findings("plot = 12", "plot = 12"), "");
     for (right, wrong, message) in [
         ("partitions = 6|9|12", "partitions = 6|9", "0 sentences instead of one fit partitions=12, moved=11"),
@@ -141,8 +141,8 @@ fn the_check_compares_sentences_plots_and_goals_with_the_results() {
         ("--partitions %{partitions}", "--partitions %{partitions}; cat", "the script does not end"),
         ("keys parcels", "keys letters", "nothing to draw"),
         ("keys parcels", "replicas parcels many", "must have the form"),
-        ("[[experiment.handle]]", &goal("moved = 0"), "no values meet the goal"),
-        ("[[experiment.handle]]", &goal("moved >= 1"), "the initial values meet the goal"),
+        ("[[handle]]", &goal("moved = 0"), "no values meet the goal"),
+        ("[[handle]]", &goal("moved >= 1"), "the initial values meet the goal"),
     ] {
         let found = findings(right, wrong);
         assert!(found.contains(message), "{wrong}: {found}");
@@ -196,7 +196,7 @@ fn findings_name_the_mistake_in_a_script_or_a_measure() {
         ("measure = [", &measure("led_by parcels 7"), "`led_by parcels 7` names a topic, group or node"),
         ("measure = [", &label("%{exta|a|b}"), "can only have the placeholder %{extra|ONE|SEVERAL}"),
         ("measure = [", &label("%{extra}"), "can only have the placeholder"),
-        ("[experiment]\nquestion = \"", "[experiment]\nquestion = \"%{moved} ", "cannot have placeholders"),
+        (":::experiment\nquestion = \"", ":::experiment\nquestion = \"%{moved} ", "cannot have placeholders"),
         ("%{moved}", "${moved}", "write the placeholder as %{moved}"),
         ("keys parcels", "key parcels", "the figures are: offsets TOPIC"),
         ("measure = [", &measure("records parcels %{moved}"), "the names available here are: partitions"),

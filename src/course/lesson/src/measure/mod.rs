@@ -191,9 +191,6 @@ impl MeasurePredicate {
             None if is_setting && self.comparison.names_setting() => msg!(measure_unset, state, wanted),
             None => msg!(measure_holds, state),
             Some("") if !is_setting => msg!(measure_holds, state),
-            Some(_) if self.comparison.names_values() && self.measure.word(0) == "state" => {
-                msg!(measure_must_be, state, wanted)
-            }
             Some(_) if self.comparison.names_values() => msg!(measure_differs, state, wanted),
             Some(_) if is_setting && wanted == NONE => msg!(measure_must_be_removed, state),
             Some(_) => msg!(measure_must_change, state),

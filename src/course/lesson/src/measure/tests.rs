@@ -29,24 +29,24 @@ fn measures_read_the_cluster() {
         assert_eq!(verdict(text), Verdict::Done, "{text}");
     }
     for (text, message) in [
-        ("state 1 = down", "Node 1 is running, and this lesson needs it to be down."),
-        ("replication_factor t = 3", "Topic t has 2 replicas, and this lesson needs 3."),
+        ("state 1 = down", "Node 1 is running instead of down."),
+        ("replication_factor t = 3", "Topic t has 2 replicas instead of 3."),
         ("active_tasks WordCount = 2", "WordCount is not running. Start it to continue."),
         ("latest t c >= 3", "Topic t has no record with the key c."),
-        ("contents t ~ z", "Topic t does not have the record that this step needs. It ends with \"b:y\"."),
+        ("contents t ~ z", "Topic t ends with \"b:y\", and lacks the record that the step describes."),
         ("partitions t = none", "Topic t still exists."),
         ("partitions u = 1", "Topic u does not exist."),
         ("setting t segment.jitter.xy != none", "Topic t does not set segment.jitter.xy."),
         (
             "setting t retention.ms = none",
-            "Topic t has retention.ms=99000000, and this lesson needs that setting to be removed.",
+            "Topic t has retention.ms=99000000. That setting applies until it is removed.",
         ),
         ("default_quota producer_byte_rate >= 1", "There is no default producer_byte_rate quota for clients."),
         ("quota producer_byte_rate d = 500", "Client d has no producer_byte_rate quota. The value must be 500."),
-        ("leader t 0 != 2", "The leader of t-0 is 2, which is not what this lesson needs."),
+        ("leader t 0 != 2", "The leader of t-0 is 2, and that has to change."),
         ("lag h <= 3", "Group h does not exist."),
         ("assignment g = 1,1", "Group g has no members."),
-        ("end_offset t 0 >= 5", "The end offset of t-0 is 2, and this lesson needs at least 5."),
+        ("end_offset t 0 >= 5", "The end offset of t-0 is 2 instead of at least 5."),
     ] {
         assert_eq!(verdict(text), Verdict::Missing(message.to_owned()));
     }

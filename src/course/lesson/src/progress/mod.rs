@@ -2,18 +2,18 @@
 //!
 //! Progress is a log with a position in the run for each entry, so the progress at any earlier point is a prefix of it.
 
+mod unrehearsed;
+
 use crate::{
     Facts,
-    task::{
-        Attempts, CodeRequirement, CodeState, Judgement, Met, Task, changes_cluster, is_without_effect, only_reads,
-    },
+    task::{Attempts, CodeRequirement, CodeState, Judgement, Met, Task},
 };
 use ottla_lab::{Action, ActionId, Lab};
-use ottla_view::{LessonStatus, Mistake, TaskStatus, messages::Leftovers};
+use ottla_view::{LessonStatus, TaskStatus, messages::Leftovers};
 use ottla_world::Time;
 use serde::{Deserialize, Serialize};
 
-/// A step that waits this long for a running command or a goal counts as stuck. `lesson check` proves that no step of the
+/// A step that waits this long for a running command or a result counts as stuck. `lesson check` proves that no step of the
 /// solution does.
 pub(crate) const STUCK_MS: u64 = 40_000;
 
@@ -66,6 +66,12 @@ pub(crate) struct JudgeContext<'a> {
     pub(crate) is_paused: bool,
 }
 
+impl<'a> JudgeContext<'a> {
+    fn refused_task(self, status: Option<&TaskStatus>) -> Option<&'a Task> {
+        self.tasks.get(status.filter(|status| status.mistake.is_some())?.number as usize)
+    }
+}
+
 /// The log of a learner's progress.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Progress(Vec<(RunPosition, Event)>);
@@ -89,6 +95,10 @@ impl Progress {
         })
     }
 
+    pub(crate) fn has_opened_step(&self) -> bool {
+        self.opened().next().is_some()
+    }
+
     pub(crate) fn step(&self) -> u32 {
         self.opened().next_back().map_or(0, |(step, _)| step)
     }
@@ -101,13 +111,16 @@ impl Progress {
     }
 
     /// The last action before the open step.
-    fn opened_at(&self) -> ActionId {
+    pub(crate) fn opened_at(&self) -> ActionId {
         self.opened().next_back().map(|(_, cursor)| cursor).unwrap_or_default()
     }
 
     pub(crate) fn open(&mut self, step: u32, lab: &Lab) {
         if self.is_empty() || step != self.step() {
             self.0.push((RunPosition::from_lab(lab), Event::Opened { step, cursor: lab.action_cursor() }));
+        } else if !self.has_opened_step() {
+            // Tasks of the first step are already done, so it has been open since the start.
+            self.0.insert(0, (RunPosition::default(), Event::Opened { step, cursor: ActionId::default() }));
         }
     }
 
@@ -135,13 +148,6 @@ impl Progress {
         self.done().map(|(_, action)| action).max().unwrap_or_default()
     }
 
-    /// The step in which the learner last did something that may have changed the cluster.
-    pub(crate) fn step_of_last_change(&self, lab: &Lab) -> u32 {
-        let last = lab.actions_after(ActionId::default()).rfind(|(_, action)| may_change_cluster(lab, action));
-        let opened = last.and_then(|(id, _)| self.opened().rfind(|(_, cursor)| *cursor < id));
-        opened.map_or(self.step(), |(step, _)| step)
-    }
-
     /// The log entry at which the current task became current.
     fn task_opened(&self) -> Option<&(RunPosition, Event)> {
         self.0.iter().rfind(|(_, event)| !matches!(event, Event::Detour { .. }))
@@ -158,17 +164,9 @@ impl Progress {
     pub(crate) fn leftovers(&mut self, context: JudgeContext<'_>, status: Option<&TaskStatus>) -> Leftovers {
         let leftover = Event::Detour { step: self.step(), is_leftover: true };
         let is_recorded = self.0.iter().any(|(_, event)| *event == leftover);
-        let refused = status
-            .filter(|status| status.mistake.is_some())
-            .and_then(|status| context.tasks.get(status.number as usize));
+        let refused = context.refused_task(status);
         if !refused.is_some_and(|task| self.with_attempts(context, task, |attempts| task.can_undo(attempts))) {
-            return match refused
-                .is_some_and(|task| self.with_attempts(context, task, |attempts| task.is_blocked(attempts)))
-            {
-                true => Leftovers::Blocking,
-                false if is_recorded => Leftovers::Remaining,
-                false => Leftovers::None,
-            };
+            return if is_recorded { Leftovers::Remaining } else { Leftovers::None };
         }
         self.0.extend((!is_recorded).then(|| (RunPosition::from_lab(context.facts.lab), leftover)));
         Leftovers::Undoable
@@ -220,28 +218,9 @@ impl Progress {
         Err(status)
     }
 
-    /// Accepts the open task if the attempt that it refused has met the step's goals, so that task and goals agree.
-    /// `goals_met` is the position at which they were met.
-    pub(crate) fn defer_to_goals(
-        &mut self,
-        context: JudgeContext<'_>,
-        status: &TaskStatus,
-        goals_met: ActionId,
-    ) -> bool {
-        use Mistake::{Differs, ExtraArgument, Incomplete, MissingArgument, WrongArgument};
-        let (lab, task) = (context.facts.lab, &context.tasks[status.number as usize]);
-        let is_difference = matches!(
-            status.mistake,
-            Some(Differs(_) | ExtraArgument(_) | Incomplete | MissingArgument(_) | WrongArgument(_))
-        );
-        let Some((action, _)) = lab.actions_after(self.last_done()).next_back() else { return false };
-        if !is_difference || task.is_preparation() || action > goals_met {
-            return false;
-        }
-        let met =
-            self.with_attempts(context, task, |attempts| task.with_choices(attempts, Met { action, ..Met::default() }));
-        self.0.push((RunPosition::from_lab(lab), Event::Done { task: status.number, met }));
-        true
+    /// Whether an action after the last completed task has the effect of a later step's task.
+    pub(crate) fn is_done_ahead(&self, context: JudgeContext<'_>, task: &Task) -> bool {
+        self.with_attempts(context, task, |attempts| task.judge(attempts).is_ok_and(|met| attempts.is_new(met.action)))
     }
 
     /// Reopens a task of the open step that needs passing code, unless the step itself goes on to ask for an edit.
@@ -264,29 +243,12 @@ impl Progress {
         loop {
             let number = self.next_task(tasks);
             if tasks.get(number as usize).is_none_or(|task| task.step != self.step()) {
-                self.record_detour(lab);
                 return None;
             }
             match self.judge(context, number as usize) {
                 Ok(met) => self.0.push((RunPosition::from_lab(lab), Event::Done { task: number, met })),
-                Err(status) => {
-                    if status.mistake.is_some() {
-                        self.record_detour(lab);
-                    }
-                    return Some(TaskStatus { number, ..status });
-                }
+                Err(status) => return Some(TaskStatus { number, ..status }),
             }
-        }
-    }
-
-    /// Remembers the open step if an action since its last completed task may have changed the cluster.
-    fn record_detour(&mut self, lab: &Lab) {
-        let detour = Event::Detour { step: self.step(), is_leftover: false };
-        let mut actions = lab.actions_after(self.last_done().max(self.opened_at()));
-        if self.0.iter().all(|(_, event)| *event != detour)
-            && actions.any(|(_, action)| may_change_cluster(lab, action))
-        {
-            self.0.push((RunPosition::from_lab(lab), detour));
         }
     }
 
@@ -319,30 +281,22 @@ impl Progress {
         progress
     }
 
-    /// Whether the task's own command was typed in the open step. If the task still fails, the cause may be in an earlier step.
-    pub(crate) fn suspects_earlier_step(&self, task: &Task, lab: &Lab) -> bool {
-        task.was_typed(lab, self.opened_at())
+    /// The time since the learner's last input, or since the step opened.
+    pub(crate) fn idle_ms(&self, lab: &Lab) -> u64 {
+        let opened = self.opened_at();
+        let last = lab.actions_after(opened).rfind(|(_, action)| !matches!(action, Action::Program(_)));
+        lab.now().millis_since(last.map_or(opened, |(id, _)| id).at())
     }
 
-    /// Builds the status from the open task. `awaits_goals` is whether the step's goals are not reached yet, and
-    /// `is_paused` whether time is paused.
-    pub(crate) fn status(
-        &self,
-        task: Option<TaskStatus>,
-        lab: &Lab,
-        awaits_goals: bool,
-        is_paused: bool,
-    ) -> LessonStatus {
-        let (step, opened) = (self.step(), self.opened_at());
-        let last = lab.actions_after(opened).rfind(|(_, action)| !matches!(action, Action::Program(_)));
-        let idle_ms = lab.now().millis_since(last.map_or(opened, |(id, _)| id).at());
-        let is_waiting = task.as_ref().map_or(awaits_goals, |task| task.is_running || task.start_first.is_some());
-        let is_stuck = is_waiting && (is_paused || idle_ms >= STUCK_MS);
-        let detour = self.0.iter().rev().find_map(|(_, event)| match event {
-            Event::Detour { step: earlier, .. } if *earlier < step => Some(*earlier),
-            _ => None,
-        });
-        let has_mistake = task.as_ref().is_some_and(|task| task.mistake.is_some());
+    /// Whether a task was completed without its own command.
+    pub(crate) fn was_done_differently(&self, number: u32) -> bool {
+        self.0
+            .iter()
+            .any(|(_, event)| matches!(event, Event::Done { task, met } if *task == number && met.text.is_some()))
+    }
+
+    /// The part of the status that follows from the log and the open task.
+    pub(crate) fn status(&self, task: Option<TaskStatus>) -> LessonStatus {
         let names = self.0.iter().filter_map(|(_, event)| match event {
             Event::Done { met, .. } => met.name.clone().filter(|(original, chosen)| original != chosen),
             _ => None,
@@ -357,13 +311,11 @@ impl Progress {
             _ => None,
         });
         LessonStatus {
-            step,
+            step: self.step(),
             done: self.done().map(|(task, _)| task).collect(),
             task,
             names: names.chain(places.into_iter().filter(|(original, chosen)| original != chosen)).collect(),
             texts: texts.collect(),
-            is_stuck,
-            go_back_to: if is_stuck { detour.or(step.checked_sub(1)) } else { detour.filter(|_| has_mistake) },
             ..LessonStatus::default()
         }
     }
@@ -371,20 +323,4 @@ impl Progress {
 
 fn last_line(lab: &Lab) -> Option<ActionId> {
     lab.actions_after(ActionId::default()).rfind(|(_, action)| matches!(action, Action::Line(_))).map(|(id, _)| id)
-}
-
-fn may_change_cluster(lab: &Lab, action: &Action) -> bool {
-    match action {
-        Action::Program(run) if only_reads(lab, run) || is_without_effect(lab, run) => false,
-        // A consumer changes its group, and a program without Kafka requests may change the ledger or ZooKeeper.
-        Action::Program(run) => {
-            let is_admin = lab
-                .activity()
-                .behavior(run.pid)
-                .is_some_and(|behavior| behavior.consumer.is_none() && !behavior.apis.is_empty());
-            run.connected.is_some() && (!is_admin || changes_cluster(lab, run))
-        }
-        Action::Line(line) => lab.command_line(line.number).is_none(),
-        Action::Fault(_) => true,
-    }
 }

@@ -1,6 +1,9 @@
 //! One learner's progress in a lesson: the open step, tasks, goals and hints. A goal that was reached stays reached,
 //! except that editing the code invalidates a passed test until its step is finished.
 
+mod judge;
+mod phase;
+
 use crate::{
     Facts, Goal, Lesson, LessonDefinition, TestResult, Verdict,
     challenge::SOLVED,
@@ -11,7 +14,10 @@ use crate::{
     task::{CodeState, Task, tasks},
 };
 use ottla_lab::{ActionId, Lab, fault_test::TestPlan};
-use ottla_view::{LabInput, LessonStatus, TestReport, messages::Leftovers};
+use ottla_view::{
+    LabInput, TestReport,
+    messages::{Leftovers, StepPhase, StepResult, StepVerdict},
+};
 use ottla_world::Time;
 use serde::{Deserialize, Serialize};
 use std::{
@@ -55,6 +61,11 @@ pub struct SavedSession {
     /// The revision of the sentences that the indexes in `results` and `feedback_given` refer to; `None` is 0.
     #[serde(skip_serializing_if = "Option::is_none")]
     sentences: Option<u32>,
+    /// The result of the open step, once that is complete.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    step_result: Option<StepResult>,
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    seen: BTreeSet<u32>,
 }
 
 /// Progress in one lesson.
@@ -71,11 +82,14 @@ pub struct Session {
     missed_in: BTreeMap<u32, u32>,
     claims: Arc<[Claim]>,
     results: Results,
-    /// The last action before the open step's goals were met, if they were met while it was open.
+    /// The last action before the open step's goals were met, if they were met while it was open and may overrule a task.
     goals_met: Option<ActionId>,
     /// The last refusal that was dropped because the attempt met the step's goals. `lesson check` reports it.
     pub(crate) overruled: Option<ottla_view::TaskStatus>,
     leftovers: Leftovers,
+    verdict: StepVerdict,
+    /// The sentences that have been shown since the last task was done, however briefly.
+    seen: BTreeSet<u32>,
     tests: TestResults,
     /// The digests of the lesson's files when the open step was opened.
     files_at_step: BTreeMap<String, u32>,
@@ -92,7 +106,11 @@ impl Session {
     /// Like [`Session::new`], with everything in the lesson's file.
     pub fn from_definition(lesson: LessonDefinition, done: BTreeSet<String>) -> Session {
         let (tasks, lesson) = (tasks(&lesson).into(), Arc::new(lesson));
+        let mut verdict = StepVerdict::default();
+        verdict.is_rehearsed = lesson.is_rehearsed();
         Session {
+            verdict,
+            seen: BTreeSet::new(),
             claims: claims(&lesson).into(),
             results: Results::default(),
             missed_in: BTreeMap::new(),
@@ -124,17 +142,21 @@ impl Session {
             results: self.results.clone(),
             missed_in: self.missed_in.clone(),
             sentences: Some(self.lesson.revision.sentences).filter(|revision| *revision != 0),
+            seen: self.seen.clone(),
+            step_result: if let StepPhase::Done(result) = self.phase() { Some(result) } else { None },
         }
     }
 
     /// Continues from stored progress. If the lesson's sentences have changed since, they are evaluated again.
     pub fn restore(&mut self, mut saved: SavedSession) {
         if saved.sentences.unwrap_or(0) != self.lesson.revision.sentences {
-            (saved.results, saved.feedback_given) = Default::default();
+            (saved.results, saved.feedback_given, saved.seen) = Default::default();
         }
         (self.done, self.hints, self.feedback_given) = (saved.goals, saved.hints, saved.feedback_given);
         (self.progress, self.tests, self.files_at_step) = (saved.progress, saved.tests, saved.files_at_step);
         (self.results, self.missed_in, self.goals_met) = (saved.results, saved.missed_in, None);
+        (self.seen, self.verdict.step) = (saved.seen, self.step());
+        self.verdict.phase = saved.step_result.map_or(StepPhase::Task, StepPhase::Done);
     }
 
     /// The lesson.
@@ -187,6 +209,7 @@ impl Session {
         if self.progress.is_empty() || step != self.step() {
             self.files_at_step = self.code_state(lab).files;
             self.goals_met = None;
+            self.seen.clear();
         }
         self.progress.open(step.min(self.lesson.steps().count() as u32), lab);
     }
@@ -216,43 +239,7 @@ impl Session {
         let (facts, code) = (&Facts::from_lab(lab), &self.code_state(lab));
         let context = JudgeContext { tasks: &self.tasks, facts, code, has_reached_goals: false, is_paused: false };
         self.progress = Progress::infer(context);
-    }
-
-    /// Judges the open step's tasks. `is_paused` says that time is paused until the learner does something.
-    pub fn status(&mut self, lab: &Lab, is_paused: bool) -> LessonStatus {
-        let code = self.code_state(lab);
-        let facts = Facts { test: code.result.clone(), ..Facts::from_lab(lab) };
-        let has_goals = self.lesson.steps().nth(self.step() as usize).is_some_and(|step| !step.goals.is_empty());
-        let has_reached_goals = has_goals && self.has_reached_step_goals();
-        let context = JudgeContext { tasks: &self.tasks, facts: &facts, code: &code, has_reached_goals, is_paused };
-        let mut task = self.progress.advance(context);
-        if let (Some(refused), Some(goals_met)) = (&task, self.goals_met)
-            && self.progress.defer_to_goals(context, refused, goals_met)
-        {
-            self.overruled = std::mem::replace(&mut task, self.progress.advance(context));
-        }
-        self.leftovers = self.progress.leftovers(context, task.as_ref());
-        let is_attempting = task.as_ref().is_some_and(|task| task.is_running || task.mistake.is_some());
-        self.results.update(&self.claims, self.step(), self.next_task(), is_attempting, &facts);
-        let steps = self.lesson.steps().count() as u32;
-        // The result of a challenge also depends on the hints, which the window records.
-        let is_completed =
-            if steps == 0 { self.lesson.challenge.is_none() && self.is_solved() } else { self.step() == steps };
-        let status = self.progress.status(task, lab, !self.has_reached_step_goals(), is_paused);
-        let go_back_to = match self.missed_in.get(&status.step) {
-            Some(cause) => (*cause < status.step).then_some(*cause),
-            None if status.is_stuck => status.go_back_to.filter(|_| {
-                // Offer an earlier step only if this step's commands were typed as written. Otherwise they are the likelier cause.
-                let mut done =
-                    self.tasks.iter().take(self.next_task() as usize).filter(|task| task.step == status.step);
-                done.all(|task| task.code().is_some() || self.progress.suspects_earlier_step(task, lab))
-            }),
-            None => status.go_back_to.filter(|_| {
-                let open = self.tasks.get(self.next_task() as usize);
-                open.is_none_or(|task| self.progress.suspects_earlier_step(task, lab))
-            }),
-        };
-        LessonStatus { is_completed, go_back_to, results: self.results.to_vec(), ..status }
+        (0..self.step()).for_each(|step| self.reach_step_goals(step));
     }
 
     /// The side effects of refused attempts on the cluster, as of the last [`Session::status`].
@@ -268,6 +255,13 @@ impl Session {
     /// What each of the lesson's actors has done in `lab`.
     pub fn actors(&self, lab: &Lab) -> Vec<ottla_view::ActorCard> {
         crate::actors::cards(&self.lesson.staging.actors, &self.tasks, &self.progress, lab)
+    }
+
+    /// Whether nothing has happened since the step opened, so that restarting it would change nothing.
+    pub(crate) fn has_just_opened(&self, lab: &Lab) -> bool {
+        const JUST_MS: u64 = 1_000;
+        let opened = self.progress.opened_at();
+        lab.now() <= opened.at().plus_millis(JUST_MS) && lab.entries().last().is_none_or(|last| last.at < opened.at())
     }
 
     pub(crate) fn claims(&self) -> &[Claim] {
@@ -355,9 +349,17 @@ impl Session {
         *self.hints.entry(goal.to_owned()).or_default() += 1;
     }
 
+    /// Evaluates the conditions in the header that [`Session::status`] depends on, if there are any.
+    pub(crate) fn update_goals(&mut self, lab: &Lab) {
+        if !self.lesson.missed.is_empty() || !self.lesson.goals.iter().all(Goal::is_step_goal) {
+            self.evaluate_goals(lab);
+        }
+    }
+
     /// Evaluates the goals. Returns their states and the feedback for newly detected mistakes.
     pub fn evaluate_goals(&mut self, lab: &Lab) -> (Vec<GoalState>, Vec<String>) {
         let facts = Facts { test: self.code_state(lab).result, ..Facts::from_lab(lab) };
+        self.reach_goals_ahead(&facts);
         let mut feedback = Vec::new();
         for (index, answer) in self.lesson.answers.iter().enumerate() {
             if !self.feedback_given.contains(&index) && answer.when.verdict(&facts).is_done() {
@@ -372,19 +374,19 @@ impl Session {
         let cause = |step| self.missed_in.get(step).copied().unwrap_or_else(|| self.progress.step_of_last_change(lab));
         self.missed_in = self.missed.iter().map(|(step, _)| (*step, cause(step))).collect();
         let had_goals = self.has_reached_step_goals();
+        let skips_steps = !self.progress.has_opened_step() && lab.actions_after(ActionId::default()).next().is_some();
         let mut states = Vec::new();
         for goal in &self.lesson.goals {
             if self.is_provisional(goal) && !facts.test.as_ref().is_some_and(|result| result.passed) {
                 self.done.remove(&goal.id);
             }
-            let missing = match goal.when.verdict(&facts) {
-                _ if self.done.contains(&goal.id) => String::new(),
-                Verdict::Done => {
-                    self.done.insert(goal.id.clone());
-                    String::new()
-                }
-                Verdict::Missing(text) => text,
-            };
+            let is_open = !self.done.contains(&goal.id) && (skips_steps || !goal.is_step_goal());
+            let mut missing = String::new();
+            match is_open.then(|| goal.when.verdict(&facts)) {
+                Some(Verdict::Done) => drop(self.done.insert(goal.id.clone())),
+                Some(Verdict::Missing(text)) => missing = text,
+                None => {}
+            }
             let shown = self.hints.get(&goal.id).copied().unwrap_or(0).min(goal.hints.len());
             states.push(GoalState {
                 id: goal.id.clone(),
@@ -395,7 +397,7 @@ impl Session {
                 more_hints: (goal.hints.len() - shown) as u32,
             });
         }
-        if !had_goals && self.has_reached_step_goals() {
+        if !had_goals && self.has_reached_step_goals() && !self.verdict.is_rehearsed {
             self.goals_met = Some(lab.action_cursor());
         }
         (states, feedback)

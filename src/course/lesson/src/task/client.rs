@@ -209,7 +209,14 @@ impl ClientRequirement {
         }
     }
 
+    /// What the program did differently and, for a setting, what that means.
     fn explain(&self, program: &Program<'_>, comparison: &Comparison) -> String {
+        let (setting, values) = (comparison.subject.replace('.', "_"), program.values(&comparison.subject));
+        let meaning = msg!(setting_meaning, setting, value = values.first().map_or(NONE, String::as_str));
+        format!("{} {meaning}", self.state_difference(program, comparison)).trim_end().to_owned()
+    }
+
+    fn state_difference(&self, program: &Program<'_>, comparison: &Comparison) -> String {
         let (property, wanted) = (&comparison.subject, comparison.wanted());
         let (role, actual) = (self.role.name(), program.values(property).first().cloned().unwrap_or(NONE.to_owned()));
         let is_punctuation = wanted.chars().all(|character| character.is_ascii_punctuation());
@@ -217,6 +224,7 @@ impl ClientRequirement {
         match (property.starts_with("--"), &*actual, &*wanted) {
             _ if checks::PROPERTIES.contains(&&**property) => checks::difference(property, &actual, &wanted),
             (_, NONE, _) if property == "key.separator" => msg!(client_parses_no_key).to_owned(),
+            (_, NONE, _) if property == "key" && program.sends_whole_lines() => msg!(client_parses_no_key).to_owned(),
             _ if property == "key.separator" && actual == "\t" => msg!(client_splits_at_tab, wanted),
             _ if property == "topic" && actual != NONE && self.topics().count() > 1 => {
                 msg!(client_needs_topics, role, topics = self.topics().collect::<Vec<_>>().join("`, `"))
@@ -226,6 +234,7 @@ impl ClientRequirement {
             (true, NONE, _) if !comparison.names_values() => msg!(client_needs_option, option = property),
             (true, NONE, _) => msg!(client_needs_value, option = property, wanted),
             (true, _, NONE) => msg!(client_extra_option, option = property),
+            (true, ..) if !comparison.names_values() => msg!(client_other_value, option = property, actual),
             (true, ..) => msg!(client_option_differs, option = property, actual, wanted),
             (_, NONE, _) if !comparison.names_values() && !Program::is_behavior(property) => {
                 msg!(client_needs_setting, role, property)
@@ -233,6 +242,9 @@ impl ClientRequirement {
             _ if property == "name" && !comparison.names_values() => msg!(client_other_program, actual),
             (_, NONE, _) if self.role == Role::Application && !Program::is_behavior(property) => {
                 msg!(client_keeps_default, property, wanted)
+            }
+            _ if !comparison.names_values() && wanted != NONE && !Program::is_behavior(property) => {
+                msg!(client_other_setting, role, property, actual)
             }
             _ => msg!(client_differs, role, property, actual, wanted),
         }

@@ -2,6 +2,7 @@
 
 use super::{
     Attempts, Judgement, Met,
+    anticipated::Anticipated,
     client::ClientRequirement,
     differs,
     fault::failed_script,
@@ -14,11 +15,7 @@ use super::{
     service,
     signal::SignalRequirement,
 };
-use crate::{
-    Predicate, Verdict,
-    comparison::{Pattern, SyntaxError},
-    information::Information,
-};
+use crate::{Predicate, Verdict, comparison::SyntaxError, information::Information};
 use ottla_lab::{Action, ActionId, Lab, ProgramRun};
 use ottla_prose::TaskCheck;
 use ottla_view::{LabInput, Mistake};
@@ -36,6 +33,9 @@ const RUNNING_CLIENT_MS: u64 = 60_000;
 /// The time limit that replaces [`RUNNING_CLIENT_MS`] if the command matches an anticipated mistake.
 const KNOWN_MISTAKE_MS: u64 = 8_000;
 
+/// How soon after a line was typed the shell writes the file of its redirection.
+const REDIRECTION_MS: u64 = 100;
+
 /// The effect that completes a task.
 #[derive(Clone, Debug)]
 pub(crate) struct Effect {
@@ -45,7 +45,7 @@ pub(crate) struct Effect {
     /// The programs in the lesson's own command. They only decide which runs count as attempts and get feedback.
     task_tools: Vec<String>,
     /// The anticipated mistakes that the lesson's own command does not match.
-    known_mistakes: Vec<Pattern>,
+    known_mistakes: Vec<Anticipated>,
 }
 
 impl Effect {
@@ -64,10 +64,17 @@ impl Effect {
             task_tools.retain(|tool| !is_shell_utility(tool));
         }
         let is_given = state.is_some() || client.is_some() || information.is_some();
-        let patterns = check.mistakes.iter().map(|(typed, _)| Pattern::parse(typed));
+        let patterns = check.mistakes.iter().map(|(typed, _)| Anticipated::parse(typed));
         let mut known_mistakes = patterns.collect::<Result<Vec<_>, _>>()?;
-        known_mistakes.retain(|pattern| !pattern.is_match(command));
+        known_mistakes.retain(|pattern| !pattern.is_typed_in(command));
         Ok(is_given.then_some(Effect { state, client, information, task_tools, known_mistakes }))
+    }
+
+    /// Its parts, as conditions on a whole run.
+    pub(crate) fn predicates(&self) -> impl Iterator<Item = Predicate> {
+        let (client, information) =
+            (self.client.clone().map(Predicate::Client), self.information.clone().map(Predicate::Shown));
+        [client, information, self.state.clone()].into_iter().flatten()
     }
 
     pub(super) fn judge(&self, attempts: Attempts<'_>) -> Judgement {
@@ -104,8 +111,9 @@ impl Effect {
 
     fn last_attempt<'a>(&self, attempts: Attempts<'a>) -> Option<(ActionId, &'a Action)> {
         let needs_state = self.state.is_some();
-        attempts.in_step().rfind(|(_, action)| match action {
+        attempts.in_step().rfind(|(id, action)| match action {
             Action::Program(run) if run.command.contains(" --help") => false,
+            Action::Program(run) if !self.is_task_tool(run) && attempts.is_from_earlier_step(run) => false,
             // A read-only REST request is not an attempt to change something.
             Action::Program(run) if self.information.is_none() && http::only_reads(attempts.lab, run) => false,
             Action::Program(run) => {
@@ -113,7 +121,7 @@ impl Effect {
                 let is_utility_task = || self.task_tools.iter().all(|tool| is_shell_utility(tool));
                 self.is_task_tool(run)
                     || (self.information.is_some() && run.connected.is_some() && run.exit.is_some())
-                    || (needs_state && (calls_service() || (is_utility_task() && has_edited_file(run))))
+                    || (needs_state && (calls_service() || (is_utility_task() && may_be_edit(attempts.lab, *id, run))))
                     || self
                         .client
                         .as_ref()
@@ -121,7 +129,7 @@ impl Effect {
                     || (needs_state && changes_cluster(attempts.lab, run))
             }
             Action::Line(line) => {
-                let writes_file = || needs_state && calls(&line.text).iter().any(|call| call.writes.is_some());
+                let writes_file = || needs_state && has_edited(attempts.lab, *id, id.at().plus_millis(REDIRECTION_MS));
                 let is_attempt_with = |tool: &String| match SignalRequirement::is_sent_by(tool) {
                     true => uses(&line.text, tool),
                     false => is_shell_utility(tool) && (uses(&line.text, tool) || writes_file()),
@@ -190,7 +198,7 @@ impl Effect {
 
     fn is_known_mistake(&self, lab: &Lab, run: &ProgramRun) -> bool {
         let typed = run.line.and_then(|line| lab.command_text(line));
-        typed.is_some_and(|typed| self.known_mistakes.iter().any(|pattern| pattern.is_match(typed)))
+        typed.is_some_and(|typed| self.known_mistakes.iter().any(|pattern| pattern.is_typed_in(typed)))
     }
 }
 
@@ -208,13 +216,15 @@ fn reads_terminal(lab: &Lab, run: &ProgramRun) -> bool {
         .is_some_and(|running| running.as_ref().is_some_and(|program| program.reads))
 }
 
-/// Whether a program that edits files (an editor, `tee` or `sed -i`) has exited.
-fn has_edited_file(run: &ProgramRun) -> bool {
-    run.exit.is_some()
-        && match ottla_prose::tool(&run.command) {
-            "sed" => run.command.contains(" -i"),
-            program => ["nano", "vi", "edit", "tee"].contains(&program),
-        }
+/// Whether a program has exited after changing a file, or after failing with an error message.
+fn may_be_edit(lab: &Lab, id: ActionId, run: &ProgramRun) -> bool {
+    let has_message = || lab.activity().behavior(run.pid).is_some_and(|behavior| !behavior.displayed.is_empty());
+    let has_failed = run.connected.is_none() && matches!(run.exit, Some((_, 1..128))) && has_message();
+    has_failed || run.exit.is_some_and(|(ended, _)| has_edited(lab, id, ended))
+}
+
+fn has_edited(lab: &Lab, from: ActionId, until: Time) -> bool {
+    lab.edited_files().any(|(_, cursor)| cursor >= from && cursor.at() <= until)
 }
 
 /// Whether a program sent a request that changes topics, records, settings, groups, users or ACLs.

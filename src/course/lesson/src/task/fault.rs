@@ -28,7 +28,7 @@ pub(super) fn judge(commands: &[FaultCommand], attempts: Attempts<'_>) -> Judgem
         // One command can inject several faults at one instant. None of them is an attempt at the next task.
         return met(faults.map(|(id, _)| id).filter(|id| id.at_us == last.at_us).max().unwrap_or(last));
     }
-    // Healing is never wrong: it may be the first part of the task, or undo a wrong fault.
+    // Healing is not a wrong fault: it may be the first part of the task, or undo a wrong fault.
     let is_wrong = |fault: &InjectedFault| {
         !heals(&fault.input) && !wanted.iter().any(|command| fulfils(attempts.lab, fault, command))
     };
@@ -51,8 +51,20 @@ pub(super) fn judge(commands: &[FaultCommand], attempts: Attempts<'_>) -> Judgem
                 |mistake| not_done(Some(mistake)),
             ),
         },
+        (None, Some(wanted)) => match faults.clone().next_back().filter(|(id, _)| attempts.is_new(*id)) {
+            Some((id, _)) if attempts.lab.now() < id.at().plus_millis(NEXT_COMMAND_MS) => running(),
+            Some(_) => not_done(
+                failed_script(attempts).or(Some(Mistake::Differs(msg!(fault_other_healed, wanted = describe(wanted))))),
+            ),
+            None => not_done(failed_script(attempts)),
+        },
         _ => not_done(failed_script(attempts)),
     }
+}
+
+/// An injected fault as a noun phrase; `None` if the input heals one.
+pub(crate) fn describe_input(input: &LabInput) -> Option<String> {
+    to_command(input).filter(|_| !heals(input)).as_ref().map(describe)
 }
 
 /// Whether the learner's last fault is one that the task asks for.

@@ -139,9 +139,16 @@ impl Record {
 /// it sent.
 pub(super) fn records(lab: &Lab, program: &Program<'_>) -> Vec<Record> {
     let (run, arguments) = (program.run, Arguments::parse(&program.run.command));
+    // The shell reads the further lines of the producer's own command, such as those after a backslash.
+    let mut continuation =
+        run.line.and_then(|line| lab.command_text(line)).unwrap_or_default().lines().skip(1).peekable();
     let typed = lab.actions_after(ActionId::default()).filter_map(|(id, action)| {
         let Action::Line(line) = action else { return None };
-        if line.text.trim().is_empty() || lab.receiver_of(line, id.at())? != run.line? {
+        let is_received = lab.receiver_of(line, id.at())? == run.line?;
+        if !is_received
+            || continuation.next_if(|own| own.trim() == line.text.trim()).is_some()
+            || line.text.trim().is_empty()
+        {
             return None;
         }
         let read_at = run.connected.map(|at| at.max(id.at()).plus_millis(SETTLE_MS));

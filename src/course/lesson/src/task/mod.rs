@@ -5,6 +5,7 @@
 
 #[cfg(test)]
 mod ahead_tests;
+mod anticipated;
 mod arguments;
 mod client;
 mod code;
@@ -30,17 +31,18 @@ pub(crate) use arguments::{ADDRESS, Arguments};
 pub(crate) use client::ClientRequirement;
 pub(crate) use code::{CodeRequirement, CodeState};
 pub(crate) use effect::changes_cluster;
+pub(crate) use fault::describe_input as describe_fault;
 pub(crate) use http::{http_calls, is_without_effect, only_reads};
 pub(crate) use inspection::only_inspects;
 pub(crate) use property::{Role, record_limit};
 pub(crate) use requirement::{Requirement, is_shell_utility};
 pub(crate) use signal::KILLED;
 pub(crate) use terminal::TERMINALS;
+pub(crate) use undo::has_changed_cluster;
+pub(crate) use verdict::quote_failure;
 
-use crate::{
-    Block, CommandHint, Facts, Lesson,
-    comparison::{Pattern, SyntaxError},
-};
+use crate::{Block, CommandHint, Facts, Lesson, comparison::SyntaxError};
+use anticipated::Anticipated;
 use effect::Effect;
 use ottla_lab::{Action, ActionId, Lab, ProgramRun};
 use ottla_prose::{TaskCheck, TestTask};
@@ -61,8 +63,8 @@ pub(crate) struct Task {
     pub(crate) requirements: Vec<Requirement>,
     pub(crate) effect: Option<Effect>,
     pub(crate) check: TaskCheck,
-    /// The explanations of anticipated mistakes, by the line that was typed.
-    pub(crate) mistakes: Vec<(Pattern, String)>,
+    /// The anticipated mistakes, each with its explanation.
+    pub(crate) mistakes: Vec<(Anticipated, String)>,
 }
 
 /// The actions that a task is judged on.
@@ -92,6 +94,12 @@ impl<'a> Attempts<'a> {
     /// Whether an action was an attempt at this task. Earlier ones can complete it, but never count as mistakes.
     pub(crate) fn is_new(self, id: ActionId) -> bool {
         id > self.opened && id.at() >= self.since && self.claimed.iter().all(|claimed| id > *claimed)
+    }
+
+    /// Whether the line that started a program was typed before the step opened, as with a loop that is still running.
+    fn is_from_earlier_step(self, run: &ProgramRun) -> bool {
+        let mut earlier = self.lab.actions_after(ActionId::default()).take_while(|(id, _)| *id <= self.opened);
+        earlier.any(|(_, action)| matches!(action, Action::Line(line) if Some(line.number) == run.line))
     }
 
     /// Why TLS, SASL or the authorizer refused a program.
@@ -159,6 +167,11 @@ impl Task {
     /// Whether it only asks the learner to look at something.
     pub(crate) fn is_inspection(&self) -> bool {
         self.effect.as_ref().is_some_and(|effect| effect.information.is_some() && effect.state.is_none())
+    }
+
+    /// Whether it asks for information, which any tool may show.
+    pub(crate) fn shows_information(&self) -> bool {
+        self.effect.as_ref().is_some_and(|effect| effect.information.is_some())
     }
 
     /// Whether it only leads up to a later task of its step: a look at the cluster, or a file for the next command.
@@ -278,8 +291,8 @@ pub(crate) fn validate(check: &TaskCheck) -> Result<(), SyntaxError> {
     Effect::parse(check, "").and(mistakes(check)).map(drop)
 }
 
-fn mistakes(check: &TaskCheck) -> Result<Vec<(Pattern, String)>, SyntaxError> {
-    check.mistakes.iter().map(|(typed, explanation)| Ok((Pattern::parse(typed)?, explanation.clone()))).collect()
+fn mistakes(check: &TaskCheck) -> Result<Vec<(Anticipated, String)>, SyntaxError> {
+    check.mistakes.iter().map(|(typed, explanation)| Ok((Anticipated::parse(typed)?, explanation.clone()))).collect()
 }
 
 /// The `:::check` block after the first of `blocks`. It applies to all lines of a `:::type` block.

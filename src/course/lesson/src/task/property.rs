@@ -156,11 +156,22 @@ impl<'a> Program<'a> {
         self.run.command.contains(" --reader-config")
     }
 
+    /// Whether it is a console producer that has sent lines without splitting off a key.
+    pub(super) fn sends_whole_lines(&self) -> bool {
+        self.name() == "kafka-console-producer"
+            && !self.sent().is_empty()
+            && key_separator(&Arguments::parse(&self.run.command)).is_none()
+    }
+
     pub(super) fn meets(&self, comparison: &Comparison) -> bool {
         // Any key separator is accepted once a record with a key was sent, or if `--reader-config` may set the separator.
         let has_keys = comparison.subject == "key.separator"
             && (self.sent().iter().any(|record| record.key.is_some()) || self.has_reader_config());
-        has_keys || self.values(&comparison.subject).iter().any(|value| comparison.accepts(value))
+        has_keys || self.has_value(comparison)
+    }
+
+    pub(super) fn has_value(&self, comparison: &Comparison) -> bool {
+        self.values(&comparison.subject).iter().any(|value| comparison.accepts(value))
     }
 
     /// The values of a property, such as each topic of a consumer. There are none until it is known.

@@ -158,7 +158,7 @@ fn a_fault_counts_from_the_menu_too_but_not_on_another_broker() {
     let mut learner = at_task(&lesson, "fault kill 1");
     assert_eq!(
         difference(&mut learner.clone(), 2, "fault kill 2"),
-        "You caused a crash (SIGKILL) of node 2, and this task needs a crash (SIGKILL) of node 1. This attempt may have changed the cluster, so the button below undoes it."
+        "You caused a crash (SIGKILL) of node 2, but the instruction asks for a crash (SIGKILL) of node 1."
     );
     learner.lab.apply(&LabInput::Node { node: 1, action: ottla_view::NodeAction::Kill });
     let status = learner.status();
@@ -190,15 +190,15 @@ fn the_steps_of_a_recorded_run_are_inferred() {
 }
 
 #[test]
-fn a_refusal_states_the_difference_and_gives_working_advice() {
+fn a_refusal_states_the_difference_and_a_repair_by_hand_is_accepted() {
     let lesson = lesson("first-records");
     let mut learner = at_task(&lesson, "--create");
     let topics = |options: &str| format!("kafka-topics.sh {SERVER} --topic greetings {options}");
-    assert!(difference(&mut learner.clone(), 0, &topics("--create")).ends_with("so the button below undoes it."));
+    assert!(difference(&mut learner.clone(), 0, &topics("--create")).ends_with("has 1 replica instead of 3."));
     // An undo would now lose a file.
     learner.run(0, "echo a > notes.txt", 100);
     let refusal = difference(&mut learner, 0, &topics("--create"));
-    assert!(refusal.contains("1 replica") && refusal.contains("delete the topic"), "{refusal}");
+    assert_eq!(refusal, "Topic greetings has 1 replica instead of 3.");
     assert!(learner.session.done().is_empty(), "the goal agrees");
     assert_eq!(difference(&mut learner, 0, &topics("--create --replication-factor 3")), refusal);
     learner.run(0, &topics("--delete"), 3000);
@@ -250,11 +250,11 @@ fn the_console_gives_information_only_in_the_view_that_has_it() {
 }
 
 #[test]
-fn an_outage_offers_the_step_in_which_it_happened() {
-    let lesson = lesson("rolling-restart");
-    let mut learner = at_task(&lesson, "fault stop 2");
+fn a_missed_rule_offers_the_step_in_which_it_became_true() {
+    let lesson = LessonDefinition::parse(include_str!("../../../../../tests/stored/1066d22f/lessons/acks.md")).unwrap();
+    let mut learner = at_task(&lesson, "fault link");
     let step = learner.session.step();
-    learner.run(1, "fault stop 2; fault stop 3; sleep 6; fault start 2; fault start 3", 20_000);
+    learner.run(2, "fault kill 1", 20_000);
     learner.status();
     learner.session.open_step(step + 1, &learner.lab);
     let mut reloaded = crate::Session::from_definition(lesson.clone(), Default::default());
@@ -290,7 +290,7 @@ fn a_restarted_consumer_does_not_count_as_a_second_member() {
     }
     assert_eq!(
         difference(&mut learner, 0, &consume),
-        "This is the only such consumer that you have running, and this task needs at least 2. \
+        "This is the only such consumer that you have running. There should be at least 2. \
          Keep what is running, and start another one in a free terminal."
     );
     assert_eq!(attempt(&mut learner, 1, &consume), None);
@@ -324,12 +324,12 @@ fn a_streams_application_is_judged_by_its_class_and_its_effective_properties() {
     let mut learner = at_task(&lesson, "SurgePricing");
     let start = "echo window.grace.seconds=5 > a.properties; kafka-run-class.sh samples.SurgePricing a.properties";
     let refusal = difference(&mut learner.clone(), 0, &format!("{start} window.grace.seconds=2"));
-    assert!(refusal.starts_with("The application has `window.grace.seconds=2`, and this task needs 5."), "{refusal}");
+    assert!(refusal.starts_with("The application has `window.grace.seconds=2` instead of 5."), "{refusal}");
     assert_eq!(attempt(&mut learner, 2, start), None);
 }
 
 #[test]
-fn a_record_is_judged_by_its_result_and_a_timestamp_that_is_too_high_misses_the_step() {
+fn a_record_is_judged_by_its_result_and_a_timestamp_that_is_too_high_spoils_the_step() {
     let lesson = lesson("streams-late-records");
     let mut learner = at_task(&lesson, "downtown:2");
     let send = |learner: &mut ScriptedLearner<'_>, line: &str| {
@@ -338,22 +338,24 @@ fn a_record_is_judged_by_its_result_and_a_timestamp_that_is_too_high_misses_the_
         learner.status()
     };
     let task = send(&mut learner, "downtown:12").task.unwrap();
-    let expected = "The result for downtown in the window that starts at 0 is 1, and this lesson needs at least 2.";
+    let expected = "The result for downtown in the window that starts at 0 is 1 instead of at least 2.";
     assert!(matches!(&task.mistake, Some(Mistake::Differs(text)) if text.starts_with(expected)), "{task:?}");
-    assert_eq!((task.terminal, learner.session.missed()), (Some(1), &[][..]));
+    assert_eq!((task.terminal, is_spoiled(&learner)), (Some(1), false));
 
     let mut spoiled = learner.clone();
-    let step = send(&mut spoiled, "downtown:20").step;
-    assert!(matches!(spoiled.session.missed(), [(missed, _)] if *missed == step));
+    send(&mut spoiled, "downtown:20");
+    assert!(is_spoiled(&spoiled));
 
     let status = send(&mut learner, "downtown:7");
     assert!(status.texts.contains(&(learner.task_number(), "downtown:7".to_owned())), "{status:?}");
     learner.finish().unwrap();
 }
 
-/// What a goal is still missing; empty once it is reached.
-fn missing(learner: &mut ScriptedLearner<'_>, id: &str) -> String {
-    learner.session.evaluate_goals(&learner.lab).0.into_iter().find(|goal| goal.id == id).unwrap().missing
+/// Whether the lesson's own commands can no longer complete the open step.
+fn is_spoiled(learner: &ScriptedLearner<'_>) -> bool {
+    use crate::rehearsal::{LessonRun, Outcome, Rehearsal};
+    let run = LessonRun::new(learner.lab.clone(), learner.session.clone(), crate::AutoPause::default());
+    matches!(Rehearsal::of_step(run, 1_000).finish(), Outcome::Fails(_))
 }
 
 #[test]
@@ -377,32 +379,26 @@ fn a_failover_needs_an_instance_that_was_running_during_the_crash() {
     assert!(difference(&mut learner, 0, "").contains("exited without SIGKILL"));
     learner.run(2, "pkill -9 -f samples.WordCount", 1000);
     learner.run(0, &format!("{start} state.dir=c"), 15_000);
-    assert!(missing(&mut learner, "promoted").contains("Run two instances, then kill one."));
+    assert!(is_spoiled(&learner) && !learner.session.done().contains("promoted"));
     learner.run(1, &format!("{start} state.dir=b"), 10_000);
     learner.run(2, "pkill -9 -o -f samples.WordCount", 1000);
     learner.finish().unwrap();
 }
 
 #[test]
-fn a_clean_shutdown_or_a_duplicate_payment_marks_the_crash_step_as_missed() {
+fn a_clean_shutdown_or_a_duplicate_payment_spoils_the_crash() {
     let lesson = lesson("streams-exactly-once");
-    for (payment, signal, reason) in
-        [("ada:10", "TERM", "clean shutdown"), ("bob:10", "TERM", "clean shutdown"), ("bob:10", "KILL", "added twice")]
-    {
+    for (payment, signal) in [("ada:10", "TERM"), ("bob:10", "TERM"), ("bob:10", "KILL")] {
         let mut learner = at_task(&lesson, payment);
         assert_eq!(
             attempt(&mut learner, 1, &format!("echo {payment} | kcat -b localhost:9092 -P -t payments -K :")),
             None
         );
-        assert_eq!(learner.session.missed(), []);
+        assert!(!is_spoiled(&learner));
+        learner.next_task().unwrap();
         learner.run(1, &format!("pkill -{signal} -f samples.Balances"), 1000);
         learner.run(0, "kafka-run-class.sh samples.Balances", 16_000);
-        let step = learner.status().step;
-        let missed = learner.session.missed();
-        assert!(
-            missed.iter().any(|(at, explanation)| *at == step && explanation.contains(reason)),
-            "{payment} {signal}: {missed:?}"
-        );
+        assert!(is_spoiled(&learner), "{payment} {signal}");
     }
 }
 
@@ -461,7 +457,7 @@ fn after_some_of_the_faults_the_feedback_names_the_missing_one() {
     let mut learner = at_task(&lesson, "fault link");
     assert_eq!(
         difference(&mut learner, 2, "fault link 1 2 cut"),
-        "This task also needs a cut link from node 1 to node 3. Run the rest of the command."
+        "That was one part. The instruction also asks for a cut link from node 1 to node 3. Run the rest of the command."
     );
     assert_eq!(attempt(&mut learner, 2, "fault link 1 3 cut"), None);
 }
@@ -472,7 +468,7 @@ fn the_clock_skew_must_match_the_task() {
     let mut learner = at_task(&lesson, "fault clock");
     let refusal = difference(&mut learner, 2, "fault clock 2 +90s");
     assert!(
-        refusal.contains("to be 90 s ahead, and this task needs the clock of node 2 to be 60 min ahead"),
+        refusal.contains("to be 90 s ahead, but the instruction asks for the clock of node 2 to be 60 min ahead"),
         "{refusal}"
     );
     assert_eq!(attempt(&mut learner, 2, "fault clock 2 +60m"), None);
@@ -622,6 +618,11 @@ fn a_task_is_blocked_if_its_command_fails_after_an_irreversible_attempt() {
     use ottla_view::messages::Leftovers;
     let lesson = lesson("reset-policy");
     let mut learner = at_task(&lesson, "old.json");
+    // Without step goals, a lesson is not rehearsed.
+    let (mut older, saved) = (lesson.clone(), learner.session.save());
+    older.lesson.goals.clear();
+    learner.session = crate::Session::from_definition(older, Default::default());
+    learner.session.restore(saved);
     let task = learner.session.tasks()[learner.task_number() as usize].clone();
     for (command, leftovers) in [(task.text.replace("15", "17"), Leftovers::None), (task.text, Leftovers::Blocking)] {
         learner.run(0, &command, 6000);

@@ -21,11 +21,17 @@ impl Task {
     pub(crate) fn can_undo(&self, attempts: Attempts<'_>) -> bool {
         let lab = attempts.lab;
         let mut actions = attempts.in_step().filter(|(id, _)| attempts.is_new(*id));
+        // A loop from before the task starts its programs again after an undo.
+        let has_input = actions.clone().any(|(_, action)| matches!(action, Action::Line(_)))
+            || lab.entries().last().is_some_and(|last| last.at > attempts.since);
         self.code().is_none()
+            && has_input
             && !self.may_be_partly_done(attempts)
             && actions.clone().any(|(id, action)| has_lasting_effect(lab, id, action))
-            && !actions.any(|(_, action)| may_change_files_or_shell(lab, action))
-            && !has_saved_file(attempts)
+            && !actions.any(|(id, action)| may_change_shell(lab, id, action))
+            && !lab
+                .edited_files()
+                .any(|(path, cursor)| attempts.is_new(cursor) && !path.starts_with(crate::PREVIOUS_FOLDER))
     }
 
     /// Whether an earlier attempt probably blocks the task: it had a lasting effect, and the task's own command was typed last.
@@ -81,7 +87,7 @@ fn has_lasting_effect(lab: &Lab, id: ActionId, action: &Action) -> bool {
     }
 }
 
-fn has_changed_cluster(lab: &Lab, run: &ProgramRun) -> bool {
+pub(crate) fn has_changed_cluster(lab: &Lab, run: &ProgramRun) -> bool {
     let Some(behavior) = lab.activity().behavior(run.pid) else { return false };
     let has_produced = || lab.activity().acknowledged().values().flatten().any(|batch| batch.pid == run.pid);
     // Without an explicit group ID, the console consumer joins a new group on each run.
@@ -109,43 +115,14 @@ fn is_record(lab: &Lab, id: ActionId, line: &TypedLine) -> bool {
         .is_some_and(|behavior| behavior.producer.is_some())
 }
 
-/// Whether a command may have changed a file or the shell, which the next attempt may rely on. Any unfamiliar one may have.
-fn may_change_files_or_shell(lab: &Lab, action: &Action) -> bool {
-    const NOT_FOUND: u8 = 127;
+/// Whether a command succeeded in the shell alone, as an assignment or `cd` does. The next attempt may rely on it.
+fn may_change_shell(lab: &Lab, id: ActionId, action: &Action) -> bool {
     let Action::Line(line) = action else { return false };
-    let (Some(text), Some(command)) = (lab.command_text(line.number), lab.command_line(line.number)) else {
-        return false;
-    };
-    let (unquoted, calls) = (without_quoted_text(text), calls(text));
-    let mut first_words = unquoted.split([';', '&', '\n']).filter_map(|part| part.split_whitespace().next());
-    let is_unfamiliar = calls.is_empty() || !calls.iter().all(|call| leaves_files_alone(&call.text()));
-    unquoted.replace(">&", "").contains(['>', '('])
-        || first_words.any(|word| word.contains('=') && !word.starts_with('-'))
-        || (is_unfamiliar && command.status != Some(NOT_FOUND) && !text.trim().is_empty())
-}
-
-fn without_quoted_text(text: &str) -> String {
-    let mut quote = None;
-    let is_outside = |character: &char| match (quote, *character) {
-        (None, '\'' | '"') => quote.replace(*character).is_some(),
-        (Some(open), _) => quote.take_if(|_| open == *character).is_some(),
-        (None, _) => true,
-    };
-    text.chars().filter(is_outside).collect()
-}
-
-fn leaves_files_alone(command: &str) -> bool {
-    const FAMILIES: [&str; 6] = ["kafka", "zookeeper", "order-", "tweet-", "stream-", "python"];
-    const PROGRAMS: [&str; 20] = [
-        "kcat", "fault", "kill", "pkill", "ledger", "echo", "printf", "seq", "yes", "cat", "grep", "head", "tail",
-        "jq", "wc", "ls", "ps", "jps", "sleep", "clear",
-    ];
-    match ottla_prose::tool(command) {
-        "curl" => {
-            !command.split(' ').any(|word| word.starts_with('-') && word.ends_with(['o', 'O']) || word == "--output")
-        }
-        program => PROGRAMS.contains(&program) || FAMILIES.iter().any(|family| program.starts_with(family)),
-    }
+    let mut later = lab.actions_after(id);
+    lab.command_line(line.number).is_some_and(|command| command.status == Some(0))
+        && !line.text.trim().is_empty()
+        && !has_lasting_effect(lab, id, action)
+        && !later.any(|(_, other)| matches!(other, Action::Program(run) if run.line == Some(line.number)))
 }
 
 /// Whether the editor or an upload has written a file since the task opened.

@@ -1,11 +1,13 @@
 //! The verdict on a task as the learner reads it: what they did, or what differs and what to do next.
 
 use super::{
-    Arguments, Attempts, Judgement, Met, Requirement, Task,
+    Attempts, Judgement, Met, Requirement, Task, is_shell_utility,
     property::{Program, Role},
+    script::{Call, calls},
+    signal::SignalRequirement,
 };
 use crate::messages::msg;
-use ottla_lab::{Action, ActionId, Lab, ProgramRun};
+use ottla_lab::{Action, ActionId, Lab, ProgramRun, TypedLine};
 use ottla_view::{Mistake, TaskStatus};
 
 /// How much of the learner's command a completed task shows.
@@ -85,20 +87,24 @@ impl Task {
 
     fn explain(&self, attempts: Attempts<'_>, mistake: Mistake) -> Mistake {
         let typed = last_typed(attempts, &self.text);
-        let anticipated = self.mistakes.iter().find(|(pattern, _)| typed.iter().any(|text| pattern.is_match(text)));
+        let (role, has_effect) =
+            (self.client().map_or(Role::Any, |client| client.role), matches!(mistake, Mistake::Differs(_)));
+        let anticipated = self.mistakes.iter().find(|(known, _)| {
+            typed.iter().any(|text| known.is_typed_in(text)) || (has_effect && known.has_happened(attempts, role))
+        });
         match (mistake, anticipated) {
             (busy @ Mistake::TerminalBusy(_), _) => busy,
             (_, Some((_, explanation))) => Mistake::Differs(explanation.clone()),
             (Mistake::Differs(_), _) if self.was_only_previewed(&typed) => {
                 Mistake::Differs(msg!(reset_only_previewed).to_owned())
             }
-            (Mistake::Differs(difference), _) => Mistake::Differs(format!("{difference} {}", self.advice(attempts))),
+            (Mistake::Differs(difference), _) => self.with_advice(attempts, &difference),
             (Mistake::Failed { status: 1, .. }, _) if is_locked_out(attempts) => {
                 Mistake::Differs(msg!(client_locked_out).to_owned())
             }
             // Repeating the task's own command cannot help.
             (Mistake::Failed { error: None, .. }, _) if self.has_just_failed(attempts) => {
-                Mistake::Differs(format!("{} {}", msg!(command_failed), self.advice(attempts)))
+                self.with_advice(attempts, msg!(command_failed))
             }
             (failed @ Mistake::Failed { error: None, .. }, _) => {
                 usage_error(attempts).map_or(failed, |error| Mistake::Differs(msg!(command_usage, error)))
@@ -119,38 +125,47 @@ impl Task {
             && last_typed(attempts, &self.text).iter().any(|line| line.trim() == self.text.trim())
     }
 
-    fn advice(&self, attempts: Attempts<'_>) -> &str {
-        let task_command = Arguments::parse(&self.text);
-        let created = task_command.get("--topic").filter(|_| task_command.has("--create"));
-        let has_client = self.client().is_some() || self.is_input();
-        let running = attempts.unclaimed_programs().last().map(|(_, run)| run).filter(|run| run.exit.is_none());
-        match &self.check.advice {
+    /// A refusal: what happened, and then the next thing to do, unless the main button does that.
+    fn with_advice(&self, attempts: Attempts<'_>, difference: &str) -> Mistake {
+        let is_running =
+            attempts.unclaimed_programs().last().is_some_and(|(id, run)| attempts.is_new(id) && run.exit.is_none());
+        let advice = match &self.check.advice {
             _ if self.needs_more_instances(attempts) => msg!(advice_more_instances),
             _ if self.has_some_faults(attempts) => msg!(advice_rest),
             Some(advice) => advice,
             None if self.code().is_some() => msg!(advice_code),
-            None if self.can_undo(attempts) => msg!(advice_undo),
-            None if self.client().is_some_and(|client| client.role == Role::Application) => msg!(advice_application),
-            None if self.result_of_records().is_some() => msg!(advice_record),
             None if self.is_inspection() => msg!(advice_inspection),
-            None if created.is_some_and(|topic| attempts.facts.topic(&topic.value).is_some()) => msg!(advice_topic),
-            None if has_client && running.is_some() => msg!(advice_running_client),
-            None if has_client || self.is_change() => msg!(advice_change),
-            None => msg!(advice_fault),
-        }
+            None if is_running && self.client().is_some() && !self.can_undo(attempts) => msg!(advice_running_client),
+            None => return Mistake::Differs(difference.to_owned()),
+        };
+        Mistake::Differs(format!("{difference} {advice}"))
     }
 }
 
 /// The last line that was typed in the step and, if it ends a command of several lines, that command as one line.
 fn last_typed(attempts: Attempts<'_>, task_command: &str) -> Vec<String> {
-    let lines = attempts.in_step().rev().filter_map(|(_, action)| match action {
-        Action::Line(line) => Some(line),
+    let lines = attempts.in_step().rev().filter_map(|(id, action)| match action {
+        Action::Line(line) => Some((id, line)),
         _ => None,
     });
-    // Skip incidental commands such as `ps`, unless the task asks for one.
-    let is_incidental =
-        |text: &str| text.split(' ').next().is_some_and(|word| ["ps", "jps", "clear", "pwd"].contains(&word));
-    let lines = lines.skip_while(|line| is_incidental(&line.text) && !is_incidental(task_command));
+    // A look around with `ls` or `ps` is not an attempt, unless the task asks for such a command.
+    let uses_only_utilities = |text: &str| {
+        calls(text)
+            .iter()
+            .map(Call::program)
+            .all(|tool| is_shell_utility(&tool) && !SignalRequirement::is_sent_by(&tool))
+    };
+    let is_incidental = |id: ActionId, line: &TypedLine| {
+        let has_edited = attempts.lab.edited_files().any(|(_, cursor)| cursor >= id);
+        let has_succeeded = attempts.lab.command_line(line.number).is_some_and(|command| command.status == Some(0));
+        let has_connected = attempts.in_step().any(|(_, action)| matches!(action, Action::Program(run) if run.line == Some(line.number) && run.connected.is_some()));
+        has_succeeded
+            && !has_edited
+            && !has_connected
+            && uses_only_utilities(&line.text)
+            && !uses_only_utilities(task_command)
+    };
+    let lines = lines.skip_while(|(id, line)| is_incidental(*id, line)).map(|(_, line)| line);
     let Some(last) = lines.clone().next() else { return Vec::new() };
     let first = lines.filter(|line| line.terminal == last.terminal).nth(attempts.lab.continued_lines(last.terminal));
     let command = first.and_then(|line| attempts.lab.command_text(line.number)).map(|text| text.replace('\n', " "));
@@ -163,6 +178,36 @@ fn usage_error(attempts: Attempts<'_>) -> Option<String> {
     let output = &attempts.lab.activity().behavior(run.pid)?.displayed;
     let (error, _) = output.split_once("\nOption  ")?;
     Some(error.lines().find(|line| !line.trim().is_empty())?.replace('`', "'").chars().take(MAX_SHOWN_CHARS).collect())
+}
+
+/// A sentence with the error that a failed command printed, if one line of its output can be identified as that.
+pub(crate) fn quote_failure(lab: &Lab, mistake: &Mistake) -> Option<String> {
+    const MAX_CHARS: usize = 160;
+    /// Output of up to this many lines consists of the error alone.
+    const SHORT_LINES: usize = 3;
+    let Mistake::Failed { terminal, status, error: None } = *mistake else { return None };
+    let mut of_last_line = lab.actions_after(ActionId::default()).rev().map_while(|(_, action)| match action {
+        Action::Program(run) => Some(run),
+        _ => None,
+    });
+    let run = of_last_line.find(|run| run.terminal == terminal && run.exit.is_some_and(|(_, exit)| exit == status))?;
+    let lines = lab
+        .activity()
+        .behavior(run.pid)?
+        .displayed
+        .lines()
+        .filter(|line| line.starts_with(|first: char| !first.is_whitespace()));
+    let is_error =
+        |line: &&str| !line.starts_with('[') && ["rror", "ERROR", "Exception"].iter().any(|word| line.contains(word));
+    let line = lines
+        .clone()
+        .find(is_error)
+        .or_else(|| lines.clone().next().filter(|_| lines.clone().count() <= SHORT_LINES))?;
+    let mut error: String = line.replace('`', "'").chars().take(MAX_CHARS).collect();
+    if error.len() < line.len() {
+        error.push('…');
+    }
+    Some(msg!(command_error, status, error))
 }
 
 /// Whether the learner's last program found its state directory locked.

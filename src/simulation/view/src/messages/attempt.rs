@@ -1,17 +1,21 @@
-//! Messages about *refused* attempts at a lesson's task: commands that failed the task's check but changed the cluster.
+//! Messages about the attempts at a lesson's open step, and about recovering from them. An attempt is *refused* if it
+//! fails its task's check, but it may still have changed the cluster.
 
+use super::StepVerdict;
 use serde::{Deserialize, Serialize};
 
-/// A request about the refused attempts at the open task.
+/// A request to recover from the attempts at the open step.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum AttemptRequest {
     /// Goes back to the moment at which the task opened, in a new branch.
     UndoAttempts,
+    /// Opens the step in a new branch, in which the earlier steps were done with the lesson's own commands.
+    UseLessonCluster,
 }
 
-/// An update about refused attempts.
+/// An update about the attempts at the open step.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
@@ -22,6 +26,10 @@ pub enum AttemptUpdate {
     AttemptsUndone,
     /// The attempts could no longer be undone.
     AttemptsKept,
+    /// The state of the open step. It precedes [`super::LessonUpdate::Progress`].
+    StepVerdict(StepVerdict),
+    /// Sentences that say what a recovery has removed, and where the learner's files are. Code is between backticks.
+    Recovered(String),
 }
 
 /// The effects that the refused attempts of the open step have left in the cluster.

@@ -38,7 +38,7 @@ grouped! {
         Why(WhyRequest),
         /// Reopening a saved lab.
         Resume(ResumeRequest),
-        /// Undoing refused attempts at a task.
+        /// Recovering from the attempts at a step.
         Attempt(AttemptRequest),
         /// Ending an incident.
         Incident(IncidentRequest),
@@ -77,7 +77,7 @@ grouped! {
         Revision(RevisionUpdate),
         /// Reopening a saved lab.
         Resume(ResumeUpdate),
-        /// Refused attempts at a task.
+        /// The attempts at a step.
         Attempt(AttemptUpdate),
         /// An incident's dashboard and debrief.
         Incident(IncidentUpdate),

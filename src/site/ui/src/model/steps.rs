@@ -256,7 +256,7 @@ impl Step {
     }
 
     /// Whether it has an unanswered question.
-    fn has_open_question(&self, step_progress: StepProgress<'_>) -> bool {
+    pub fn has_open_question(&self, step_progress: StepProgress<'_>) -> bool {
         self.pieces.iter().any(|piece| piece.is_question() && !step_progress.is_done(piece))
     }
 }

@@ -172,6 +172,8 @@ pub enum Action {
     AllSteps(bool),
     /// Restarts the open step.
     RestartStep,
+    /// Opens the step in a run of the lesson's own commands.
+    UseLessonCluster,
     /// Undoes the wrong attempts at the current task, and then runs the corrected attempt, if one is given.
     UndoAttempts(Option<super::attempts::Retry>),
     /// Goes back to the start of an earlier step.

@@ -114,6 +114,7 @@ impl State {
             | Action::ImportProgress(_)
             | Action::SavedElsewhere => self.course_action(action),
             Action::Step(_) | Action::AllSteps(_) | Action::RestartStep | Action::GoBackTo(_) => self.set_step(&action),
+            Action::UseLessonCluster => self.set_step(&action),
         }
     }
 

@@ -3,7 +3,6 @@
 use super::{
     Effect, State,
     action::Action,
-    attempts::Retry,
     layout::Pane,
     terminal::{Keys, find_free_terminal},
     typing::input_effects,
@@ -142,15 +141,14 @@ impl State {
                 self.console_action(ConsoleAction::Show(self.lesson_view() == View::Console));
                 self.apply(Action::FocusPane(Pane::Terminals))
             }
-            ConsoleAction::Run(command) if self.is_retry(&command) => self.undo_automatically(Retry::Console(command)),
             ConsoleAction::Run(command) => self.run_from_console(command),
         }
     }
 
     /// Runs a command in an idle terminal without changing the focus or the panes. If no terminal is free, the command
     /// is queued like a lesson's command.
-    pub(super) fn run_from_console(&mut self, command: String) -> Vec<Effect> {
-        self.attempts.undone_in = None;
+    fn run_from_console(&mut self, command: String) -> Vec<Effect> {
+        self.attempts.report = None;
         let current = self.terminals.current;
         let is_idle = self.is_at_prompt(current);
         let Some(terminal) = is_idle.then_some(current).or_else(|| find_free_terminal(&self.terminals.all, current))

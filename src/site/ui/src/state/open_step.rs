@@ -1,17 +1,13 @@
-//! Tracks what the current lesson step needs next: an answer, a task, time for its result to appear, or nothing. The
-//! dock (the panel below the lesson's text) offers the matching button. A *result sentence* is shown only while its
-//! `:::when` condition holds.
+//! What the dock (the panel below the lesson's text) offers for the open step. The engine decides the step's phase; the
+//! page adds the predictions, whose answers it stores.
 
 use super::{Effect, State, action::Action, apply::engine, timeline::TimelineAction};
 use crate::{
     model::steps::{Piece, Step},
-    protocol::ClockRequest,
+    protocol::{self, ClockRequest, StepResult},
 };
 use ottla_prose::{Block, CommandHint};
 
-/// How long a step waits for its expected result sentence, in microseconds of virtual time. `lesson check` proves that
-/// this is enough for the lesson's own commands.
-const RESULT_TIMEOUT_US: u64 = 30_000_000;
 /// "Skip to the result" advances time in slices of this many milliseconds, so that it stops close to the result.
 const SKIP_MS: u32 = 500;
 /// "Watch again" is offered if an event occurred more than this long after the last input, in microseconds. The replay
@@ -63,14 +59,8 @@ pub struct StepState {
     pub chosen_sentence: Option<(usize, u32)>,
     /// The number of completed tasks when the learner last entered a command.
     pub(super) tasks_done_at_input: Option<usize>,
-    /// The step has stopped waiting, and stays complete if the condition of its result sentence stops holding.
-    is_settled: bool,
     /// The last task whose terminal was selected for the learner, and that terminal.
     selected_for: Option<(u32, Option<usize>)>,
-    /// Whether any result sentence has been shown, for the expected outcome or another.
-    has_shown_result: bool,
-    /// The sentence for the expected result has been shown.
-    has_shown_expected: bool,
     /// The end of the slice of time that is being skipped.
     skip_until_us: Option<u64>,
 }
@@ -99,47 +89,32 @@ impl State {
         Some(match step.pieces.iter().find(|piece| !step_progress.is_done(piece)) {
             Some(piece) if piece.is_question() => StepPhase::Question(piece),
             Some(piece) => StepPhase::Task(piece),
-            None if !step.is_done(step_progress) || self.awaits_sentence(step) => StepPhase::Waiting,
+            None if !self.is_complete(step) => StepPhase::Waiting,
             None => StepPhase::Done,
         })
     }
 
-    /// Whether a result sentence after the step's last task or question is shown; `None` if there is no such sentence.
-    fn shows_result(&self) -> Option<bool> {
-        let results = self.open_step()?.pieces.iter().rev().take_while(|piece| !piece.is_action());
-        results.filter_map(|piece| Some(self.shows_sentence(piece.condition?))).reduce(|one, other| one || other)
+    /// Whether a step whose tasks are done is complete. Without the engine's verdict, only its goals are known.
+    fn is_complete(&self, step: &Step) -> bool {
+        self.step_verdict().map_or_else(|| step.is_done(self.step_progress()), |verdict| verdict.phase.is_done())
+    }
+
+    /// The result of the open step, once that is complete.
+    pub fn step_result(&self) -> Option<StepResult> {
+        match self.step_verdict()?.phase {
+            protocol::StepPhase::Done(result) if self.step_phase() == Some(StepPhase::Done) => Some(result),
+            _ => None,
+        }
     }
 
     /// Whether the step is done, but none of its result sentences has applied.
     pub fn lacks_result(&self) -> bool {
-        let is_current = self.status.step as usize == self.step() && !self.status.done.is_empty();
-        let is_missing = self.shows_result() == Some(false) && !self.step_state.has_shown_result;
-        is_current && is_missing && self.step_phase() == Some(StepPhase::Done) && self.timeline.rewind.is_none()
+        self.step_result() == Some(StepResult::Missing) && self.timeline.rewind.is_none()
     }
 
     /// Whether the step has not shown its expected result.
     pub fn has_unexpected_result(&self) -> bool {
-        !self.step_state.has_shown_expected && self.open_step().is_some_and(|step| self.lacks_expected_sentence(step))
-    }
-
-    fn lacks_expected_sentence(&self, step: &Step) -> bool {
-        let mut results = step.pieces.iter().rev().take_while(|piece| !piece.is_action());
-        let last = results.find_map(|piece| piece.condition.filter(|_| !piece.is_unusual));
-        last.is_some_and(|number| !self.shows_sentence(number))
-    }
-
-    fn shows_sentence(&self, number: u32) -> bool {
-        self.status.results.iter().any(|(shown, _)| *shown == number)
-    }
-
-    fn awaits_sentence(&self, step: &Step) -> bool {
-        let results = step.pieces.iter().rev().take_while(|piece| !piece.is_action());
-        let mut unusual = results.filter_map(|piece| piece.condition.filter(|_| piece.is_unusual));
-        let is_missing = self.lacks_expected_sentence(step) && !unusual.any(|number| self.shows_sentence(number));
-        // A stopped consumer of an earlier attempt may hold up its group for a session timeout.
-        let limit_us = if self.attempts.has_remaining() { 2 * RESULT_TIMEOUT_US } else { RESULT_TIMEOUT_US };
-        let has_time = self.clock.pause_reason.is_none() && self.snapshot.now_us < self.last_task_us() + limit_us;
-        is_missing && has_time && !self.step_state.is_settled
+        self.step_verdict().is_some_and(|verdict| verdict.phase != protocol::StepPhase::Done(StepResult::Expected))
     }
 
     /// Whether the step only needs time to pass: the learner's attempt is running, or its result is still to come.
@@ -147,10 +122,10 @@ impl State {
         let is_running = self.status.task.as_ref().is_some_and(|task| task.is_running);
         let is_waiting =
             matches!((self.step_phase(), is_running), (Some(StepPhase::Waiting), _) | (Some(StepPhase::Task(_)), true));
-        is_waiting && !self.status.is_stuck && self.missed_reason().is_none()
+        is_waiting && !self.status.is_stuck && self.recovery().is_none()
     }
 
-    /// Why the open step can no longer be completed.
+    /// The explanation of a `[[missed]]` rule that applies to the open step.
     pub fn missed_reason(&self) -> Option<&str> {
         let is_open = self.open_step().is_some_and(|step| !step.is_done(self.step_progress()));
         self.missed_steps.iter().find(|(step, _)| is_open && *step as usize == self.step()).map(|(_, why)| why.as_str())
@@ -218,9 +193,6 @@ impl State {
             return if is_ready && !self.is_shared_run() { self.prepare_step() } else { Vec::new() };
         }
         let mut effects = self.select_task_terminal();
-        self.step_state.has_shown_result |= self.shows_result() == Some(true);
-        self.step_state.has_shown_expected = !self.has_unexpected_result();
-        self.step_state.is_settled = self.step_phase() == Some(StepPhase::Done);
         let (now_us, is_waiting) = (self.snapshot.now_us, self.is_waiting() && self.clock.pause_reason.is_none());
         self.step_state.skip_until_us.take_if(|_| !is_waiting);
         let Some(until_us) = self.step_state.skip_until_us.as_mut().filter(|until_us| now_us >= **until_us) else {

@@ -22,7 +22,11 @@ impl State {
     pub(super) fn refuse_if_outdated(&mut self, action: &Action) -> bool {
         let needs_current_revision = matches!(
             action,
-            Action::Step(_) | Action::RestartStep | Action::GoBackTo(_) | Action::Challenge(ChallengeAction::Check)
+            Action::Step(_)
+                | Action::RestartStep
+                | Action::UseLessonCluster
+                | Action::GoBackTo(_)
+                | Action::Challenge(ChallengeAction::Check)
         );
         if self.is_outdated && needs_current_revision {
             self.offer_new_version();

@@ -102,11 +102,6 @@ impl State {
         Shared::new(self.events.iter().filter(is_visible).cloned().collect())
     }
 
-    /// When the learner last performed a task.
-    pub(super) fn last_task_us(&self) -> u64 {
-        self.event_times.last_task_us
-    }
-
     /// Records that the learner performed a task.
     pub(super) fn record_task(&mut self) {
         (self.event_times.last_task_us, self.event_times.is_slowdown_armed) = (self.snapshot.now_us, true);

@@ -158,6 +158,17 @@ impl State {
         }
     }
 
+    /// Takes the open step's predictions off the review list if this run has not shown the result that they are about.
+    pub(super) fn excuse_untested_predictions(&mut self) {
+        let is_untested = self.has_unexpected_result() && self.timeline.rewind.is_none();
+        let Some(step) = self.open_step().filter(|_| is_untested) else { return };
+        let pieces = step.pieces.iter().chain(self.steps.carried_question(self.step()));
+        let questions: Vec<u32> = pieces.filter(|piece| piece.is_question()).map(|piece| piece.number).collect();
+        if let Some(progress) = self.lesson_progress_mut() {
+            questions.into_iter().for_each(|question| progress.record_answer(question, true));
+        }
+    }
+
     /// Reopens the lesson's predictions. The wrong ones stay due for review.
     pub(super) fn clear_answers(&mut self) -> Option<Effect> {
         let blocks = self.blocks.clone();

@@ -15,6 +15,7 @@ impl State {
         self.dialog.take_if(|dialog| matches!(dialog, Dialog::Xray | Dialog::Script | Dialog::Share));
         (self.prediction, self.step_state) = Default::default();
         self.starts.next = None;
+        self.attempts.clear_run();
         self.feedback.clear();
         self.missed_steps.clear();
         (self.status, self.requested_step) = Default::default();

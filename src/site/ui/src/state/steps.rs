@@ -4,7 +4,7 @@ use super::{Effect, Engine, State, action::Action, apply::engine, progress::Prog
 use crate::{
     host::WindowRequest,
     model::steps::{LessonSteps, StepProgress, parse_lesson},
-    protocol::{InputRequest, LessonRequest, WorkerRequest},
+    protocol::{AttemptRequest, InputRequest, LessonRequest, WorkerRequest},
     shared::Shared,
 };
 use ottla_view::LessonStatus;
@@ -133,12 +133,13 @@ impl State {
     }
 
     pub(super) fn set_step(&mut self, action: &Action) -> Vec<Effect> {
-        self.attempts.undone_in = None;
+        self.attempts.report = None;
         let Some(lesson) = self.lesson.clone() else { return Vec::new() };
         match action {
             Action::Step(step) => {
                 let step = (*step).min(self.steps.steps.len());
                 if step != self.step() {
+                    self.excuse_untested_predictions();
                     self.feedback.clear();
                     self.is_experimenting = step == self.steps.steps.len();
                 }
@@ -159,6 +160,7 @@ impl State {
                 Vec::new()
             }
             Action::RestartStep => vec![engine(LessonRequest::TryAgain), Effect::Focus(DOCK_BUTTON)],
+            Action::UseLessonCluster => vec![engine(AttemptRequest::UseLessonCluster), Effect::Focus(DOCK_BUTTON)],
             Action::GoBackTo(step) => {
                 self.all_steps = false;
                 vec![engine(LessonRequest::GoBackTo { step: *step }), Effect::Focus(DOCK_BUTTON)]

@@ -1,6 +1,6 @@
 //! Handles the terminal actions for [`State::apply`]. All typed input goes through a terminal's queue.
 
-use super::{Effect, State, action::Action, attempts::Retry, is_shell_command, layout::Pane, terminal::Keys};
+use super::{Effect, State, action::Action, is_shell_command, layout::Pane, terminal::Keys};
 use crate::{
     protocol::InputRequest,
     state::terminal::{QueueHead, find_free_terminal},
@@ -11,18 +11,9 @@ impl State {
     pub(super) fn terminal_action(&mut self, action: Action) -> Vec<Effect> {
         match action {
             Action::Line { terminal, text } | Action::Paste { terminal, text }
-                if self.is_at_prompt(terminal) && self.is_retry(&text) =>
-            {
-                return self.undo_automatically(Retry::Run(terminal, text));
-            }
-            Action::Line { terminal, text } | Action::Paste { terminal, text }
                 if let Some(task_terminal) = self.terminal_for_misplaced(terminal, &text) =>
             {
-                return if self.is_retry(&text) {
-                    self.undo_automatically(Retry::Run(task_terminal, text))
-                } else {
-                    self.run_command(task_terminal, &text)
-                };
+                return self.run_command(task_terminal, &text);
             }
             Action::Line { terminal, text } => return self.type_lines(terminal, [text]),
             Action::Paste { terminal, text } => return self.type_lines(terminal, text.lines().map(str::to_owned)),
@@ -37,7 +28,7 @@ impl State {
             }
             Action::Run { terminal, command } => return self.run_command(terminal, &command),
             Action::SendInput { terminal, line } => {
-                self.attempts.undone_in = None;
+                self.attempts.report = None;
                 self.terminals.get_or_create(terminal).queue.push_command(&line, |_| false);
                 self.terminals.current = terminal;
                 self.layout.maximized = None;
@@ -128,7 +119,7 @@ impl State {
     fn clear_feedback(&mut self) {
         if self.open_step().is_some() {
             self.feedback.clear();
-            self.attempts.undone_in = None;
+            self.attempts.report = None;
         }
     }
 

@@ -93,6 +93,7 @@ fn pressing_play_overrides_the_pause() {
 /// end.
 fn unmet_goals_with_slow_reading(id: &str) -> Vec<String> {
     let mut engine = Engine::open(Some(id), None).unwrap();
+    (0..4).for_each(|_| drop(engine.handle_request(&InputRequest::Apply(LabInput::OpenTerminal).into())));
     let mut goals = Vec::new();
     let mut run_ticks = |engine: &mut Engine, ticks: u64| {
         for _ in 0..ticks {

@@ -16,7 +16,10 @@ mod open;
 mod playback;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod previous_files;
+mod recovery;
 pub mod reference;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod rehearsal;
 mod released;
 mod requests;
 mod restore;
@@ -50,8 +53,11 @@ use ottla_lab::{
     Lab,
     protocol::{LessonStatus, Running},
 };
-use ottla_lesson::{AutoPause, GoalState, PauseReason, Session};
-use ottla_view::{DiagramView, messages::WorkerUpdate};
+use ottla_lesson::{AutoPause, GoalState, PauseReason, Rehearser, Session};
+use ottla_view::{
+    DiagramView,
+    messages::{Leftovers, StepVerdict, WorkerUpdate},
+};
 use playback::Playback;
 use run::RunWriter;
 use screen::Screen;
@@ -107,7 +113,9 @@ pub struct Engine {
     last_running: Vec<Option<Running>>,
     last_goals: Vec<GoalState>,
     last_missed: Vec<(u32, String)>,
-    last_status: Option<LessonStatus>,
+    last_status: Option<(LessonStatus, StepVerdict, Leftovers)>,
+    /// `None` until the host starts rehearsals, whose code is in the lazy chunk.
+    rehearser: Option<Box<Rehearser>>,
     /// The run's history and the other branches.
     history: History,
     /// The worker's memory size at the last check.

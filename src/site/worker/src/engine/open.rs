@@ -105,6 +105,7 @@ impl Engine {
             last_goals: Vec::new(),
             last_missed: Vec::new(),
             last_status: None,
+            rehearser: None,
             history: History::default(),
             memory_bytes: 0,
             screen: Screen::default(),

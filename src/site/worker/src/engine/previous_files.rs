@@ -5,8 +5,7 @@
 use super::Engine;
 use bytes::Bytes;
 use ottla_lab::{Lab, protocol::LabInput};
-
-const FOLDER: &str = "previous/";
+use ottla_lesson::PREVIOUS_FOLDER as FOLDER;
 
 impl Engine {
     /// The path and content of each file on the terminals' machine.

@@ -32,6 +32,7 @@ impl Engine {
             WorkerRequest::Lesson(_) if self.is_outdated() => Vec::new(),
             WorkerRequest::Lesson(request) => self.handle_lesson(request),
             WorkerRequest::Attempt(AttemptRequest::UndoAttempts) => self.undo_attempts(),
+            WorkerRequest::Attempt(AttemptRequest::UseLessonCluster) => self.use_lesson_cluster(),
             WorkerRequest::History(request) => self.handle_history(request),
             WorkerRequest::Inspect(request) => self.handle_inspect(request),
             WorkerRequest::Why(WhyRequest::CheckCauses(symptoms)) => {
@@ -143,10 +144,13 @@ impl Engine {
     }
 
     /// Applies a user's input to the lab.
-    fn input(&mut self, input: &LabInput) -> Vec<WorkerUpdate> {
+    pub(super) fn input(&mut self, input: &LabInput) -> Vec<WorkerUpdate> {
         let mut updates = self.prepare_input(input);
         if *input == LabInput::OpenTerminal {
             self.terminals += 1;
+        }
+        if let (Some(rehearser), Some(session)) = (&mut self.rehearser, &self.session) {
+            rehearser.record_input(&self.lab, session, input);
         }
         self.auto_pause.record_input(input, self.lab.now());
         self.history.record_input(&self.lab, input);

@@ -23,6 +23,7 @@ impl Snapshot {
     pub(super) fn replay(&mut self, inputs: &[JournalEntry<LabInput>], until: Time) {
         for entry in inputs {
             self.lab.run_until(entry.at);
+            self.auto_pause.record_input(&entry.input, entry.at);
             self.lab.apply(&entry.input);
             self.record_output();
         }
@@ -68,6 +69,9 @@ impl Engine {
     /// Switches to another snapshot and returns the one that was shown.
     pub(super) fn show(&mut self, mut other: Snapshot) -> Snapshot {
         self.forget_sent_updates();
+        if let Some(rehearser) = &mut self.rehearser {
+            rehearser.forget_run();
+        }
         if let (Some(session), Some(shown)) = (&mut other.session, &self.session) {
             session.keep_tests_of(shown);
         }

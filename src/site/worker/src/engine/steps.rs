@@ -1,8 +1,11 @@
 //! The steps and tasks of the open lesson. The engine judges them, and sends the page each new verdict.
 
-use super::{Engine, FORCE_UPDATE_US};
+use super::Engine;
 use ottla_lesson::{LessonDefinition, Session};
-use ottla_view::messages::{AttemptUpdate, Leftovers, LessonUpdate, PauseReason, WorkerUpdate};
+use ottla_view::{
+    LessonStatus,
+    messages::{AttemptUpdate, LessonUpdate, PauseReason, WorkerUpdate},
+};
 use std::collections::BTreeSet;
 
 impl Engine {
@@ -15,6 +18,7 @@ impl Engine {
             session.open_step(step, &self.lab);
         }
         self.mark_step_start(step);
+        self.auto_pause.evaluate(&self.lab);
         // The page waits for a confirmation, even if nothing has changed.
         self.last_status = None;
         self.progress()
@@ -28,48 +32,6 @@ impl Engine {
         self.begin_step(step)
     }
 
-    /// Goes back to the start of `step`, or of the open step. What was done since stays available as another branch.
-    pub(super) fn restart_step(&mut self, step: Option<u32>) -> Vec<WorkerUpdate> {
-        if self.rewind_to_step_start(step) { self.restart_updates() } else { Vec::new() }
-    }
-
-    /// Goes back to the moment at which the open task opened. The earlier tasks of its step stay done.
-    pub(super) fn undo_attempts(&mut self) -> Vec<WorkerUpdate> {
-        let Some(session) = self.session.as_ref().filter(|_| self.leftovers() == Leftovers::Undoable) else {
-            return vec![AttemptUpdate::AttemptsKept.into()];
-        };
-        let is_undone = match session.task_start() {
-            Some((at, inputs)) => self.branch_at(at, inputs),
-            None => self.rewind_to_step_start(None),
-        };
-        if !is_undone {
-            return vec![AttemptUpdate::AttemptsKept.into()];
-        }
-        let mut updates = self.restart_updates();
-        updates.push(AttemptUpdate::AttemptsUndone.into());
-        updates
-    }
-
-    /// The side effects of refused attempts. They cannot be undone while the history is shown, or once their journal is lost.
-    fn leftovers(&self) -> Leftovers {
-        let Some(session) = &self.session else { return Leftovers::None };
-        let is_lost = || session.task_start().map_or(self.is_step_start_lost(None), |(at, _)| !self.has_history_at(at));
-        match session.leftovers() {
-            Leftovers::Undoable if self.history.is_rewound() || is_lost() => Leftovers::Remaining,
-            other => other,
-        }
-    }
-
-    /// The updates that reset the page to the earlier state from which the run continues.
-    fn restart_updates(&mut self) -> Vec<WorkerUpdate> {
-        let mut updates = vec![LessonUpdate::Again { terminals: self.terminals }.into()];
-        updates.extend(self.screen.messages());
-        updates.push(self.journal_message().into());
-        updates.extend(self.run_updates());
-        updates.extend(self.collect_updates(FORCE_UPDATE_US));
-        updates
-    }
-
     /// Shows a lesson beside a shared run. A link has no record of the steps, so they are inferred from what was done.
     pub(super) fn attach_lesson(&mut self, lesson: LessonDefinition) {
         self.session.insert(Session::from_definition(lesson, BTreeSet::new())).infer_progress(&self.lab);
@@ -77,15 +39,22 @@ impl Engine {
 
     /// The verdict on the moment that is shown, if it has changed.
     pub(super) fn progress(&mut self) -> Vec<WorkerUpdate> {
-        let before = self.last_status.is_some().then(|| self.leftovers());
-        let mut updates = Vec::from_iter(self.new_status());
-        if !updates.is_empty() || before.is_some_and(|before| before != self.leftovers()) {
-            updates.push(AttemptUpdate::Leftovers(self.leftovers()).into());
+        let goals_before = self.session.as_ref().map(|session| session.done().len());
+        let Some(status) = self.judge() else { return Vec::new() };
+        // Completing a step reaches its goals.
+        let has_new_goals = self.session.as_ref().map(|session| session.done().len()) != goals_before;
+        let mut updates = if has_new_goals { self.goals() } else { Vec::new() };
+        let report = (status, self.step_verdict(), self.leftovers());
+        if self.last_status.as_ref() != Some(&report) {
+            let (status, verdict, leftovers) = self.last_status.insert(report).clone();
+            updates.push(AttemptUpdate::StepVerdict(verdict).into());
+            updates.push(LessonUpdate::Progress(Box::new(status)).into());
+            updates.push(AttemptUpdate::Leftovers(leftovers).into());
         }
         updates
     }
 
-    fn new_status(&mut self) -> Option<WorkerUpdate> {
+    fn judge(&mut self) -> Option<LessonStatus> {
         if self.is_outdated() {
             return None;
         }
@@ -94,17 +63,13 @@ impl Engine {
             self.session.get_or_insert_with(|| newest.clone()).rewind(newest, &self.lab);
         }
         self.share_drafts();
-        let is_paused = !is_past && self.pause_reason == Some(PauseReason::Step);
+        let is_paused = !is_past && self.current_pause_reason() == Some(PauseReason::Step);
         // Earlier releases stored the progress in the window. Send no verdict until the page has imported it, or it
         // would be overwritten.
         let session = self.session.as_mut().filter(|session| session.has_progress() || !self.restored || is_past)?;
         let status = session.status(&self.lab, is_paused);
         self.auto_pause.sync_with(session);
-        if self.last_status.as_ref() == Some(&status) {
-            return None;
-        }
-        self.last_status = Some(status.clone());
-        Some(LessonUpdate::Progress(Box::new(status)).into())
+        Some(status)
     }
 }
 
@@ -113,7 +78,7 @@ mod tests {
     use super::*;
     use ottla_view::{
         LabInput,
-        messages::{AttemptRequest, HistoryRequest, InputRequest, LessonRequest, LessonUpdate, Update},
+        messages::{AttemptRequest, HistoryRequest, InputRequest, Leftovers, LessonRequest, LessonUpdate, Update},
     };
 
     const CREATE: &str =

@@ -10,6 +10,7 @@ mod lessons;
 mod opening;
 pub mod python;
 mod recorded;
+mod rehearsal;
 mod replay;
 mod saving;
 
@@ -58,6 +59,7 @@ struct Host {
     is_test_scheduled: bool,
     /// The number of the [`SessionRequest::AwaitApplied`] that waits for a lab to open.
     awaited_id: Option<u32>,
+    rehearsals: rehearsal::Rehearsals,
 }
 
 type Shared = Rc<RefCell<Host>>;
@@ -70,6 +72,15 @@ impl Host {
     fn acknowledge_applied(&mut self) {
         if let Some(id) = self.awaited_id.take_if(|_| !self.opening) {
             self.port.post(&SessionUpdate::Applied { id }.into());
+        }
+    }
+
+    fn rehearse(&mut self) {
+        let Some(engine) = self.engine.as_mut().filter(|_| !self.opening) else { return };
+        let updates = self.rehearsals.tick(engine);
+        if !updates.is_empty() {
+            self.post_all(&updates);
+            self.save_queue.save_soon();
         }
     }
 
@@ -96,6 +107,7 @@ pub fn start() {
         open_count: 0,
         is_test_scheduled: false,
         awaited_id: None,
+        rehearsals: Default::default(),
     }));
     let Some(handover) = handover::start() else {
         host.borrow().post_all(&[SessionUpdate::Ready.into(), SessionUpdate::Commands(reference::names()).into()]);
@@ -304,6 +316,7 @@ fn tick(shared: &Shared) {
     engine.report_memory(core::arch::wasm32::memory_size::<0>() * PAGE_BYTES);
     handover::record_call(Call::Advance(elapsed_us));
     host.post_all(&messages);
+    host.rehearse();
     drop(host);
     saving::save_if_due(shared, now);
 }

@@ -67,6 +67,9 @@ pub fn stepper(state: &State, dispatch: &Callback<Action>) -> Html {
                     { maximize_item(state, Pane::Lesson, dispatch) }<hr />
                     { undo_item(state, dispatch) }
                     if at < steps && !state.is_shared_run() { { item(msg!(steps_restart), "", None, dispatch.reform(|_| Action::RestartStep)) } }
+                    if at < steps && !state.is_shared_run() && state.step_verdict().is_some_and(|verdict| verdict.is_rehearsed) {
+                        { item(msg!(steps_lesson_cluster), "", None, dispatch.reform(|_| Action::UseLessonCluster)) }
+                    }
                     { restart_item(state.lesson.as_deref(), dispatch) }
                 </Dropdown>
             }

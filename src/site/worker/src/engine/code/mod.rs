@@ -136,6 +136,11 @@ impl Engine {
         self.code.workspace.switch_to(&self.lab, &names);
     }
 
+    /// Lets the editor show the files that a recovery has restored.
+    pub(super) fn restore_copied_files(&mut self) {
+        self.code.workspace.restore_copied(&self.lab);
+    }
+
     /// Gives the lesson the learner's latest text, which may not be on the disk yet.
     pub(super) fn share_drafts(&mut self) {
         if self.session.as_ref().is_some_and(|session| !session.lesson().files.is_empty()) {

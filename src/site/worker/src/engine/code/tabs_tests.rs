@@ -144,7 +144,7 @@ fn a_lesson_judges_an_edit_when_it_is_saved() {
     const PATH: &str = "config/server.properties";
     let verdict = |engine: &mut Engine| {
         (0..20).for_each(|_| drop(engine.advance(100_000)));
-        let status = engine.last_status.clone().unwrap();
+        let (status, ..) = engine.last_status.clone().unwrap();
         (status.done.len(), status.task.is_some_and(|task| task.mistake.is_some()))
     };
     let mut engine = open(Some("offsets-topic"));

@@ -119,6 +119,19 @@ impl Workspace {
         }
     }
 
+    /// Takes the disk's text for each file whose own text a recovery has copied to `previous/`. Otherwise the next command
+    /// would write the file that spoiled the step again.
+    pub(super) fn restore_copied(&mut self, lab: &Lab) {
+        for (path, file) in &mut self.files {
+            let copy = lab.download(&format!("{}{path}", ottla_lesson::PREVIOUS_FOLDER));
+            let is_copied = file.text.as_ref().is_ok_and(|text| copy.is_ok_and(|copy| copy == text.as_bytes()));
+            if let Some(text) = self.on_disk.get(path).filter(|text| is_copied && **text != file.text) {
+                *file = SourceFile { text: text.clone(), version: file.version + 1 };
+                self.is_changed = true;
+            }
+        }
+    }
+
     /// Updates `on_disk` and returns its previous value.
     fn read_disk(&mut self, lab: &Lab, lesson_files: &[String]) -> BTreeMap<String, SourceText> {
         let files =

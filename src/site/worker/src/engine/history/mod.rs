@@ -226,15 +226,21 @@ impl Engine {
 
     /// Continues from an earlier moment in a new branch. Returns false if that moment cannot be reconstructed.
     pub(super) fn branch_at(&mut self, at: Time, inputs: usize) -> bool {
-        let Some(snapshot) = self.snapshot_at(at, inputs) else { return false };
+        let Some(snapshot) = self.lesson_snapshot_at(at, inputs) else { return false };
         let previous = self.show(snapshot);
         // The snapshot would play back the inputs that followed it, which do not belong to the new branch.
         self.playback.stop();
-        if let (Some(session), Some(newest)) = (&mut self.session, &previous.session) {
-            session.rewind(newest, &self.lab);
-        }
         self.branch_off_from(previous);
         true
+    }
+
+    /// Reconstructs an earlier moment of the open run, with the lesson's progress then.
+    pub(super) fn lesson_snapshot_at(&mut self, at: Time, inputs: usize) -> Option<Snapshot> {
+        let mut snapshot = self.has_history_at(at).then(|| self.snapshot_at(at, inputs))??;
+        if let (Some(session), Some(newest)) = (&mut snapshot.session, &self.session) {
+            session.rewind(newest, &snapshot.lab);
+        }
+        Some(snapshot)
     }
 
     /// The lab of the open run at time `at`, with at least `inputs` inputs applied.

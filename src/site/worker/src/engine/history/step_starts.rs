@@ -3,7 +3,7 @@
 use super::{Engine, checkpoints::Checkpoints, inputs_before, player::Player};
 use crate::engine::snapshot::Snapshot;
 use ottla_lab::{Lab, LabJournal, protocol::LabInput};
-use ottla_lesson::{SavedSession, Session};
+use ottla_lesson::{AutoPause, ReferenceRun, SavedSession, Session};
 use ottla_world::{JournalEntry, Time};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -105,6 +105,37 @@ impl Engine {
         if let Some(history) = history {
             (self.history.checkpoints, self.history.timeline) = history;
         }
+        true
+    }
+
+    /// The state at the start of the open step, if this engine instance has it.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(in crate::engine) fn step_start_snapshot(&self) -> Option<Snapshot> {
+        self.history.checkpoints.step_starts.last()?.1.as_deref().cloned()
+    }
+
+    /// Continues from the end of a lesson's own run, in a new branch. Returns false if that run cannot be replayed.
+    pub(in crate::engine) fn open_reference_run(&mut self, reference: ReferenceRun) -> bool {
+        let ReferenceRun { lab, step_starts, .. } = reference;
+        let start = |(step, (at, entries, session))| StepStart {
+            step: Some(step),
+            position: Some(Position { entries, at }),
+            session,
+        };
+        let step_starts: Vec<StepStart> = (0..).zip(step_starts).map(start).collect();
+        let progress = LessonProgress { session: step_starts.last().map(|start| start.session.clone()), step_starts };
+        let journal = LabJournal { header: lab.header(), entries: lab.entries().to_vec() };
+        // Pressing Play has disabled the lesson's pauses only for the learner's own run.
+        let pauses =
+            self.session.as_ref().map(|session| AutoPause::new(session.lesson(), Time::ZERO)).unwrap_or_default();
+        let own_pauses = std::mem::replace(&mut self.auto_pause, pauses);
+        let replayed = self.replay_journal(&journal, lab.now(), &progress);
+        self.auto_pause = own_pauses;
+        let Some(Player { snapshot, checkpoints, timeline, .. }) = replayed else { return false };
+        drop(self.return_to_present());
+        let previous = self.show(snapshot);
+        self.branch_off_from(previous);
+        (self.history.checkpoints, self.history.timeline) = (checkpoints, timeline);
         true
     }
 

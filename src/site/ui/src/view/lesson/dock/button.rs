@@ -1,7 +1,10 @@
 //! The main button of the dock (the task panel). Its element is reused, so it keeps its position and the focus from one
 //! task to the next.
 
-use crate::{state::DOCK_BUTTON, view::kit::Glyph};
+use crate::{
+    state::DOCK_BUTTON,
+    view::kit::{Button, Glyph},
+};
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -30,7 +33,7 @@ pub enum Purpose {
     Skip,
     /// It undoes the wrong attempts at a command that the learner has to type.
     Undo,
-    /// It restarts this step or an earlier one.
+    /// It carries out the recovery that the engine offers.
     Restart,
     /// It opens the next step.
     Next,
@@ -76,6 +79,11 @@ impl PrimaryButton {
     /// A button whose text is also its accessible name.
     pub fn new(purpose: Purpose, label: impl Into<String>, on: Callback<()>) -> PrimaryButton {
         PrimaryButton { purpose, label: label.into(), name: None, is_busy: false, on }
+    }
+
+    /// The same action as a quiet button above the main one.
+    pub fn into_secondary(self) -> Html {
+        html! { <Button label={self.label} class="is-quiet" on={self.on.reform(|_| ())} /> }
     }
 }
 

@@ -4,6 +4,7 @@ mod advice;
 mod button;
 mod command;
 mod finished;
+mod recovery;
 mod task;
 
 use self::button::{DockButton, PrimaryButton, Purpose};
@@ -86,22 +87,19 @@ fn dock_content(state: &State, dispatch: &Callback<Action>) -> Option<DockConten
             !state.steps.steps.is_empty() || (!state.goals.is_empty() && state.goals.iter().all(|goal| goal.done));
         return is_finished.then(|| finished::next_lesson(lesson, state.displayed_progress()))?;
     };
-    if state.missed_reason().is_some() {
-        return Some(DockContent::new(Html::default(), advice::go_back_button(state, dispatch)));
-    }
     let mut content = match phase {
-        StepPhase::Question(piece) => return Some(question(state, step, piece, dispatch)),
-        StepPhase::Done => return Some(done(state, dispatch)),
+        StepPhase::Question(piece) => question(state, step, piece, dispatch),
+        StepPhase::Done => done(state, dispatch),
         StepPhase::Task(piece) => task::task(state, piece, dispatch),
-        StepPhase::Waiting if state.status.is_stuck => {
-            DockContent::new(Html::default(), advice::go_back_button(state, dispatch))
-        }
         StepPhase::Waiting => waiting(state, dispatch),
     };
     if state.is_waiting() && content.primary.purpose != Purpose::Stop && !content.primary.is_busy {
         (content.primary, content.secondary) = (skip(dispatch), Vec::new());
     }
-    advice::add_secondary_buttons(state, step, &mut content, dispatch);
+    recovery::offer(state, &mut content, dispatch);
+    if matches!(phase, StepPhase::Task(_) | StepPhase::Waiting) {
+        advice::add_secondary_buttons(state, step, &mut content, dispatch);
+    }
     Some(content)
 }
 
@@ -167,13 +165,6 @@ fn next_step(state: &State, dispatch: &Callback<Action>) -> PrimaryButton {
 }
 
 fn done(state: &State, dispatch: &Callback<Action>) -> DockContent {
-    if state.has_leftovers() && state.lacks_result() {
-        let leave = next_step(state, dispatch).on.reform(|_| ());
-        let restart =
-            PrimaryButton::new(Purpose::Restart, msg!(steps_restart), dispatch.reform(|()| Action::RestartStep));
-        let secondary = vec![html! { <Button label={strings::SKIP} class="is-quiet" on={leave} /> }];
-        return DockContent { body: Html::default(), secondary, primary: restart };
-    }
     let complete = html! { <p class="dock-done" role="status">{ Glyph::Check }{ msg!(dock_complete) }</p> };
     let watch_again = state.replayable_input_us().map(|_| {
         html! {

@@ -24,6 +24,7 @@ use crate::{
 };
 use gloo_timers::callback::Timeout;
 use ottla_prose::{Block, CommandHint, Show, TestTask, counts_as_challenge};
+use ottla_view::Mistake;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -55,7 +56,10 @@ pub fn task(state: &State, piece: &Piece, dispatch: &Callback<Action>) -> DockCo
         (Block::Type { terminal, line }, None) => {
             let terminal = actual_terminal(*terminal);
             let (text, name) = (line.clone(), Some(strings::type_line(line, terminal)));
-            let primary = if state.can_undo_attempts() {
+            let primary = if mistake(state) == Some(&Mistake::InputNotSent) {
+                let end = dispatch.reform(move |()| Action::EndOfInput(terminal as usize));
+                PrimaryButton::new(Purpose::Run, msg!(dock_end_input), end)
+            } else if state.can_undo_attempts() {
                 after_undo(
                     msg!(dock_undo_and_send),
                     move || Retry::SendInput(terminal as usize, text.clone()),
@@ -115,7 +119,7 @@ fn run_button(
         return after_undo(msg!(dock_undo_and_run), move || Retry::Run(terminal, command()), dispatch);
     }
     let is_busy = state.terminals.all.get(terminal).is_some_and(|terminal| terminal.queue.running().is_some());
-    let (stops, dispatch) = (is_busy && mistake(state).is_some(), dispatch.clone());
+    let (stops, dispatch) = (is_busy && (mistake(state).is_some() || state.status.is_stuck), dispatch.clone());
     let on = Callback::from(move |()| {
         if stops {
             dispatch.emit(Action::Interrupt(terminal));
@@ -182,7 +186,15 @@ fn find_task(
         CommandHint::AllBut(before, after) | CommandHint::Blank { before, after, .. } => {
             let around = (before.clone(), after.clone());
             let command = move || format!("{}{}{}", around.0, blank().unwrap_or_default(), around.1);
-            let primary = run_button(state, terminal, command, dispatch);
+            let mut primary = run_button(state, terminal, command, dispatch);
+            if mistake(state).is_some() {
+                // An empty blank can be a first answer, but repeating it leads nowhere.
+                let run = primary.on;
+                primary.on = Callback::from(move |()| match blank().is_some_and(|answer| answer.is_empty()) {
+                    true => dom::focus(BLANK),
+                    false => run.emit(()),
+                });
+            }
             DockContent::new(
                 html! { <>{ heading }{ with_blank(number, (before, after), primary.on.clone()) }</> },
                 primary,

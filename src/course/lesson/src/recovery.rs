@@ -1,0 +1,137 @@
+//! What a recovery does to the learner's work: which effects it removes, and which files it keeps.
+
+use crate::{
+    Session,
+    messages::msg,
+    task::{describe_fault, has_changed_cluster},
+};
+use ottla_lab::{Action, ActionId, Lab, ProgramRun};
+use ottla_view::{FileError, LabInput, messages::Recovery};
+use ottla_world::Time;
+
+/// The folder for the learner's files. At their old paths, they could spoil the step again.
+pub const PREVIOUS_FOLDER: &str = "previous/";
+/// How many of the removed things are named.
+const MAX_NAMED: usize = 3;
+
+/// A moment of the open step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Moment {
+    /// Now.
+    Present,
+    /// When its last completed task was accepted, and how many inputs had been applied by then.
+    TaskStart(Time, usize),
+    /// When it opened.
+    StepStart,
+}
+
+impl Moment {
+    /// The moment that [`Recovery::Undo`] goes back to.
+    pub fn before_attempts(session: &Session) -> Moment {
+        session.task_start().map_or(Moment::StepStart, |(at, inputs)| Moment::TaskStart(at, inputs))
+    }
+}
+
+/// Copies the files that the learner changed in the `discarded` lab to `lab`, which replaces it. Returns the sentences that
+/// tell the learner what the recovery did.
+pub fn complete_recovery(recovery: Recovery, discarded: &Lab, lab: &mut Lab, session: &Session) -> String {
+    let (report, since) = match recovery {
+        Recovery::LessonCluster => (msg!(recovery_lesson_cluster).to_owned(), ActionId::default()),
+        _ => (describe_removed(discarded, lab), lab.action_cursor()),
+    };
+    // In a lesson with code, the editor keeps the learner's files.
+    let files = session.verdict().is_rehearsed.then(|| copy_files(discarded, lab, since)).flatten();
+    files.map_or_else(|| report.clone(), |files| format!("{report} {files}"))
+}
+
+fn copy_files(discarded: &Lab, lab: &mut Lab, since: ActionId) -> Option<String> {
+    let (mut has_copied, mut has_skipped) = (false, false);
+    let edited = discarded.edited_files().filter(|(_, cursor)| *cursor >= since).map(|(path, _)| path);
+    // The copies from an earlier recovery come first, so that a newer version replaces them.
+    let (older, newer): (Vec<&str>, Vec<&str>) = edited.partition(|path| path.starts_with(PREVIOUS_FOLDER));
+    for path in older.into_iter().chain(newer) {
+        let content = discarded.download(path);
+        has_skipped |= content == Err(FileError::TooLargeToDownload);
+        let is_changed = lab.download(path) != content;
+        let Some(content) = content.ok().filter(|content| is_changed && !content.is_empty()) else { continue };
+        let target = format!("{PREVIOUS_FOLDER}{}", path.strip_prefix(PREVIOUS_FOLDER).unwrap_or(path));
+        let (directory, name) = target.rsplit_once('/').unwrap_or_default();
+        if lab.check_upload(directory, name, content.len() as u64).is_ok() {
+            has_copied |= target != path;
+            lab.apply(&LabInput::Upload { path: target, content: content[..].into() });
+        } else {
+            has_skipped = true;
+        }
+    }
+    match has_skipped {
+        true => Some(msg!(recovery_some_files, folder = PREVIOUS_FOLDER)),
+        false => has_copied.then(|| msg!(recovery_files, folder = PREVIOUS_FOLDER)),
+    }
+}
+
+/// A sentence on what `discarded` has and its earlier state `lab` does not.
+fn describe_removed(discarded: &Lab, lab: &Lab) -> String {
+    let mut things = removed_data(discarded, lab);
+    let has_data = !things.is_empty();
+    let mut last_fault = None;
+    for (id, action) in discarded.actions_after(ActionId::default()) {
+        let is_removed = id > lab.action_cursor();
+        let thing = match action {
+            // A fault of a link is one action for each direction.
+            Action::Fault(fault) if is_removed && last_fault.replace(id.at()) != Some(id.at()) => {
+                Some(describe_fault(&fault.input).unwrap_or_else(|| msg!(recovery_heal).to_owned()))
+            }
+            Action::Program(run) if is_removed => removed_effect(discarded, run, has_data),
+            Action::Program(run) if run.exit.is_some_and(|(at, status)| at > lab.now() && status > 128) => {
+                Some(msg!(recovery_exit, program = ottla_prose::tool(&run.command)))
+            }
+            _ => None,
+        };
+        things.extend(thing.filter(|thing| !things.contains(thing)));
+    }
+    if things.len() > MAX_NAMED {
+        let count = things.drain(MAX_NAMED..).count();
+        things.push(msg!(recovery_more, count));
+    }
+    match things.split_last() {
+        None => msg!(recovery_rewound, seconds = discarded.now().millis_since(lab.now()).div_ceil(1000)),
+        Some((only, [])) => msg!(recovery_removed, things = only),
+        Some((last, rest)) => msg!(recovery_removed, things = msg!(recovery_and, first = rest.join(", "), last)),
+    }
+}
+
+/// The new topics, and the records that were acknowledged in the terminals in which the learner has typed since.
+fn removed_data(discarded: &Lab, lab: &Lab) -> Vec<String> {
+    let got_input = |terminal: u32| {
+        let mut removed = discarded.actions_after(lab.action_cursor());
+        removed.any(|(_, action)| matches!(action, Action::Line(line) if line.terminal == terminal))
+    };
+    let programs = discarded.actions_after(ActionId::default()).filter_map(|(_, action)| match action {
+        Action::Program(run) if got_input(run.terminal) => Some(run.pid),
+        _ => None,
+    });
+    let (programs, earlier_topics) = (Vec::from_iter(programs), lab.view().topics);
+    let mut things = Vec::new();
+    for topic in discarded.view().topics.into_iter().filter(|topic| !topic.internal).map(|topic| topic.name) {
+        let partitions = discarded.activity().acknowledged().iter().filter(|((name, _), _)| *name == topic);
+        let batches = partitions.flat_map(|(_, batches)| batches);
+        let removed = batches.filter(|batch| batch.asked_at > lab.now() && programs.contains(&batch.pid));
+        let count: u64 = removed.map(|batch| u64::from(batch.records)).sum();
+        if earlier_topics.iter().all(|earlier| earlier.name != topic) {
+            things.push(msg!(recovery_topic, topic));
+        } else if count > 0 {
+            things.push(msg!(recovery_records, count, topic));
+        }
+    }
+    things
+}
+
+/// What a program has changed, unless the topics and records already describe it.
+fn removed_effect(lab: &Lab, run: &ProgramRun, has_data: bool) -> Option<String> {
+    match lab.activity().members().get(run.pid) {
+        _ if !has_changed_cluster(lab, run) => None,
+        Some(member) if !member.group.is_empty() => Some(msg!(recovery_member, group = member.group.replace('`', "'"))),
+        _ => (!has_data).then(|| msg!(recovery_program, program = ottla_prose::tool(&run.command))),
+    }
+}

@@ -1,0 +1,78 @@
+//! The engine's verdict on a lesson's open step. `ottla-lesson` decides it, and the page only displays it.
+
+use serde::{Deserialize, Serialize};
+
+/// What the open step needs next, and how to recover if it cannot be completed.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct StepVerdict {
+    /// The step, from 0.
+    pub step: u32,
+    /// Its phase.
+    pub phase: StepPhase,
+    /// The recovery to offer as the main button.
+    pub recovery: Option<Recovery>,
+    /// The condition that the step does not meet. It may reveal the answer to a prediction.
+    pub cause: Option<String>,
+    /// A sentence that quotes the error of a failed command. It replaces that of [`crate::Mistake::Failed`].
+    pub failure: Option<String>,
+    /// Whether the lesson is rehearsed, so that [`Recovery::LessonCluster`] is available.
+    pub is_rehearsed: bool,
+}
+
+/// The phase of a step.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum StepPhase {
+    /// A task is open, and nothing has been tried.
+    #[default]
+    Task,
+    /// An attempt at the open task is in progress.
+    Running,
+    /// The last attempt did not complete the open task.
+    Refused,
+    /// The tasks are done, and their result is still to come.
+    Waiting,
+    /// The attempt or the result is overdue.
+    Stuck,
+    /// The step is complete.
+    Done(StepResult),
+}
+
+impl StepPhase {
+    /// Whether the step is complete.
+    pub fn is_done(self) -> bool {
+        matches!(self, StepPhase::Done(_))
+    }
+}
+
+/// The result that a step has shown. A later variant is a better result.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum StepResult {
+    /// None of its result sentences applies.
+    #[default]
+    Missing,
+    /// A sentence describes this run, which differs from the lesson's own.
+    Other,
+    /// The result of the lesson's own run. A prediction is marked only against this.
+    Expected,
+}
+
+/// A way out of a step that cannot be completed. A later variant discards more of the learner's run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Recovery {
+    /// Goes back to the last completed task of the step, or to its start if there is none.
+    Undo,
+    /// Goes back to the start of the step.
+    RestartStep,
+    /// Goes back to the start of this earlier step. It is offered only in a lesson that is not rehearsed.
+    EarlierStep(u32),
+    /// Opens the step in a run of the lesson's own commands.
+    LessonCluster,
+}

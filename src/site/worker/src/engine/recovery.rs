@@ -1,0 +1,96 @@
+//! Carries out the recovery of a lesson's step. Each continues in a new branch, so the learner's run stays on the Timeline.
+
+use super::{Engine, FORCE_UPDATE_US};
+use ottla_lab::Lab;
+use ottla_lesson::{Moment, ReferenceRun, complete_recovery};
+use ottla_view::messages::{AttemptUpdate, Leftovers, LessonUpdate, Recovery, StepVerdict, WorkerUpdate};
+
+impl Engine {
+    /// The verdict on the open step, with the recovery to offer.
+    pub(super) fn step_verdict(&self) -> StepVerdict {
+        let mut verdict = match (&self.session, &self.rehearser) {
+            (Some(session), Some(rehearser)) => rehearser.verdict(session),
+            (Some(session), None) => session.verdict().clone(),
+            (None, _) => StepVerdict::default(),
+        };
+        // A rehearsal looks ahead, so its unmet condition could name the cause of an incident.
+        verdict.cause.take_if(|_| self.lab.is_concealed());
+        verdict
+    }
+
+    /// The side effects of refused attempts. They cannot be undone while the history is shown, or once their journal is lost.
+    pub(super) fn leftovers(&self) -> Leftovers {
+        let Some(session) = &self.session else { return Leftovers::None };
+        let is_lost = || session.task_start().map_or(self.is_step_start_lost(None), |(at, _)| !self.has_history_at(at));
+        let leftovers = match &self.rehearser {
+            Some(rehearser) => rehearser.leftovers(session),
+            None => session.leftovers(),
+        };
+        match leftovers {
+            Leftovers::Undoable if self.history.is_rewound() || is_lost() => Leftovers::Remaining,
+            other => other,
+        }
+    }
+
+    /// Goes back to the start of `step`, or of the open step.
+    pub(super) fn restart_step(&mut self, step: Option<u32>) -> Vec<WorkerUpdate> {
+        let discarded = self.newest().clone();
+        if self.rewind_to_step_start(step) { self.recovered(Recovery::RestartStep, &discarded) } else { Vec::new() }
+    }
+
+    /// Goes back to the moment at which the open task opened. The earlier tasks of its step stay done.
+    pub(super) fn undo_attempts(&mut self) -> Vec<WorkerUpdate> {
+        let is_offered =
+            self.leftovers() == Leftovers::Undoable || self.step_verdict().recovery == Some(Recovery::Undo);
+        let moment = self.session.as_ref().filter(|_| is_offered).map(Moment::before_attempts);
+        let discarded = self.lab.clone();
+        match moment.and_then(|moment| self.undo_to(moment, &discarded)) {
+            Some(updates) => updates.into_iter().chain([AttemptUpdate::AttemptsUndone.into()]).collect(),
+            None => vec![AttemptUpdate::AttemptsKept.into()],
+        }
+    }
+
+    /// Goes back to a moment of the open step; `None` if that moment is lost.
+    pub(super) fn undo_to(&mut self, moment: Moment, discarded: &Lab) -> Option<Vec<WorkerUpdate>> {
+        let is_undone = match moment {
+            Moment::TaskStart(at, inputs) => self.branch_at(at, inputs),
+            _ => self.rewind_to_step_start(None),
+        };
+        is_undone.then(|| self.recovered(Recovery::Undo, discarded))
+    }
+
+    /// Opens the step in a run of the lesson's own commands.
+    pub(super) fn use_lesson_cluster(&mut self) -> Vec<WorkerUpdate> {
+        let session = self.session.as_ref().filter(|session| session.verdict().is_rehearsed && !self.is_outdated());
+        let Some(Ok(reference)) = session.map(|session| ReferenceRun::play(session.definition(), session.step()))
+        else {
+            return Vec::new();
+        };
+        self.write_drafts();
+        let discarded = self.newest().clone();
+        if self.open_reference_run(reference) {
+            self.recovered(Recovery::LessonCluster, &discarded)
+        } else {
+            Vec::new()
+        }
+    }
+
+    /// Keeps the learner's files, and returns the updates that reset the page to the state from which the run continues.
+    fn recovered(&mut self, recovery: Recovery, discarded: &Lab) -> Vec<WorkerUpdate> {
+        let report =
+            self.session.as_ref().map(|session| complete_recovery(recovery, discarded, &mut self.lab, session));
+        self.restore_copied_files();
+        if let (Some(rehearser), Some(session)) = (&mut self.rehearser, &self.session) {
+            rehearser.record_recovery(session, recovery);
+        }
+        let mut updates = Vec::from_iter(self.leave_what_if());
+        updates.push(LessonUpdate::Again { terminals: self.terminals }.into());
+        updates.extend(self.screen.messages());
+        updates.push(self.journal_message().into());
+        updates.extend(self.run_updates());
+        updates.push(self.clock_message());
+        updates.extend(self.collect_updates(FORCE_UPDATE_US));
+        updates.extend(report.map(|report| WorkerUpdate::from(AttemptUpdate::Recovered(report))));
+        updates
+    }
+}
