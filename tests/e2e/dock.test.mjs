@@ -57,7 +57,7 @@ for (const [size] of looks(SIZES, 'laptop')) {
     await check('undo');
     await dockButton(page, 'Undo and run again').click();
     await page.locator('.sentence', { hasText: 'Only the messages with low scores' }).waitFor();
-    assert.equal(await page.locator('.advice').count(), 0);
+    assert.match(await page.locator('.advice').innerText(), /^Ottla rewound the cluster, which removed \d+ records of inbox/);
   });
 
   test(`an actor keeps its chip with another tool, and advice follows only an attempt (${size})`, ONLY_WHOLE, async (t) => {

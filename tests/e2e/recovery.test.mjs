@@ -61,15 +61,20 @@ test('a mistake after an accepted task is undone without that task', ONLY_WHOLE,
   assert.deepEqual(errors, []);
 });
 
-test('a refused answer stays in its blank, and an emptied blank is not run again', ONLY_WHOLE, async (t) => {
+test('a refused answer stays in its blank, and the button asks for another one', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/at-least-once', ...LAPTOP });
   const blank = page.locator('#dock-blank');
   await blank.fill('after-processing:2');
   await dockButton(page, 'Run').click();
   await dockButton(page, 'Undo and run again').waitFor();
   assert.equal(await blank.inputValue(), 'after-processing:2');
-  await blank.fill('');
+  for (const answer of ['after-processing:2', '']) {
+    await blank.fill(answer);
+    await dockButton(page, 'Undo and run again').click();
+    await page.locator('#dock-blank:focus').waitFor();
+  }
+  await blank.fill('after-processing:3');
   await dockButton(page, 'Undo and run again').click();
-  await page.locator('#dock-blank:focus').waitFor();
+  await page.locator('.dock-done').waitFor();
   assert.deepEqual(errors, []);
 });

@@ -84,8 +84,8 @@ pub fn task(state: &State, piece: &Piece, dispatch: &Callback<Action>) -> DockCo
                         save_and_run(full_command(heading, *terminal, command, &[]), piece.number, dispatch)
                     }
                     None => {
-                        let content =
-                            find_task(state, heading, (piece.number, actual_terminal(*terminal)), hint, dispatch);
+                        let place = (piece.number, actual_terminal(*terminal));
+                        let content = find_task(state, heading, place, (command, hint), dispatch);
                         offer_solution(content, piece.number, command, dispatch)
                     }
                 },
@@ -174,12 +174,30 @@ fn blank() -> Option<String> {
     Some(dom::element(BLANK)?.dyn_into::<HtmlInputElement>().ok()?.value().trim().to_owned())
 }
 
+/// Runs the blank's command, unless that would only repeat a refusal. The blank then gets the focus.
+fn unless_refused(state: &State, right_answer: String, run: Callback<()>) -> Callback<()> {
+    /// The blank's attribute with the answer that was run last.
+    const LAST_RUN: &str = "data-last-run";
+    let is_refused =
+        mistake(state).is_some_and(|mistake| !matches!(mistake, Mistake::Interrupted | Mistake::TerminalBusy(_)));
+    Callback::from(move |()| {
+        let (Some(input), Some(answer)) = (dom::element(BLANK), blank()) else { return run.emit(()) };
+        let is_repeat = answer.is_empty() || input.get_attribute(LAST_RUN).as_ref() == Some(&answer);
+        if is_refused && is_repeat && answer != right_answer {
+            dom::focus(BLANK);
+        } else {
+            drop(input.set_attribute(LAST_RUN, &answer));
+            run.emit(());
+        }
+    })
+}
+
 /// A command that the learner works out, by filling in a blank or by typing it.
 fn find_task(
     state: &State,
     heading: Html,
     (number, terminal): (u32, u32),
-    hint: &CommandHint,
+    (solution, hint): (&str, &CommandHint),
     dispatch: &Callback<Action>,
 ) -> DockContent {
     match hint {
@@ -187,14 +205,8 @@ fn find_task(
             let around = (before.clone(), after.clone());
             let command = move || format!("{}{}{}", around.0, blank().unwrap_or_default(), around.1);
             let mut primary = run_button(state, terminal, command, dispatch);
-            if mistake(state).is_some() {
-                // An empty blank can be a first answer, but repeating it leads nowhere.
-                let run = primary.on;
-                primary.on = Callback::from(move |()| match blank().is_some_and(|answer| answer.is_empty()) {
-                    true => dom::focus(BLANK),
-                    false => run.emit(()),
-                });
-            }
+            let answer = solution.strip_prefix(before.as_str()).and_then(|rest| rest.strip_suffix(after.as_str()));
+            primary.on = unless_refused(state, answer.unwrap_or_default().to_owned(), primary.on);
             DockContent::new(
                 html! { <>{ heading }{ with_blank(number, (before, after), primary.on.clone()) }</> },
                 primary,
