@@ -29,3 +29,4 @@ error-replaced = it was replaced by another lab
 error-lesson-setup = the lesson's setup command failed: { $script }
 error-journal-too-large = the file is larger than { $limit } MiB
 error-too-many-terminals = the run has { $terminals } terminals; the maximum is { $limit }
+error-lesson-cluster = The lesson's own commands do not reach this step, so your cluster is unchanged. Tell the lesson's author.

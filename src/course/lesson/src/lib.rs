@@ -28,6 +28,7 @@ mod lint;
 mod measure;
 mod page_learner;
 mod places;
+mod previous_files;
 mod recovery;
 mod rehearsal;
 mod results;
@@ -67,7 +68,8 @@ pub use predicate::{
     PresentPredicate, ReadingPredicate, RecordPredicate, ReplicationPredicate, Retention, SegmentPredicate,
     TestPredicate, ToolPredicate, TopicPredicate, Verdict,
 };
-pub use recovery::{Moment, PREVIOUS_FOLDER, complete_recovery};
+pub use previous_files::{CopiedFiles, PREVIOUS_FOLDER, copy_to_previous, writable_paths};
+pub use recovery::{Moment, complete_recovery};
 pub use rehearsal::{LessonRun, ReferenceRun, Rehearsed, Rehearser, Retry, RunHistory};
 pub use session::{GoalState, SavedSession, Session};
 pub use step::{Step, StepError};

@@ -3,14 +3,13 @@
 use crate::{
     Session,
     messages::msg,
+    previous_files::{CopiedFiles, PREVIOUS_FOLDER, copy_changed_files},
     task::{describe_fault, has_changed_cluster},
 };
 use ottla_lab::{Action, ActionId, Lab, ProgramRun};
-use ottla_view::{FileError, LabInput, messages::Recovery};
+use ottla_view::{LabInput, messages::Recovery};
 use ottla_world::Time;
 
-/// The folder for the learner's files. At their old paths, they could spoil the step again.
-pub const PREVIOUS_FOLDER: &str = "previous/";
 /// How many of the removed things are named.
 const MAX_NAMED: usize = 3;
 
@@ -41,32 +40,13 @@ pub fn complete_recovery(recovery: Recovery, discarded: &Lab, lab: &mut Lab, ses
         _ => (describe_removed(discarded, lab), lab.action_cursor()),
     };
     // In a lesson with code, the editor keeps the learner's files.
-    let files = session.verdict().is_rehearsed.then(|| copy_files(discarded, lab, since)).flatten();
-    files.map_or_else(|| report.clone(), |files| format!("{report} {files}"))
-}
-
-fn copy_files(discarded: &Lab, lab: &mut Lab, since: ActionId) -> Option<String> {
-    let (mut has_copied, mut has_skipped) = (false, false);
-    let edited = discarded.edited_files().filter(|(_, cursor)| *cursor >= since).map(|(path, _)| path);
-    // The copies from an earlier recovery come first, so that a newer version replaces them.
-    let (older, newer): (Vec<&str>, Vec<&str>) = edited.partition(|path| path.starts_with(PREVIOUS_FOLDER));
-    for path in older.into_iter().chain(newer) {
-        let content = discarded.download(path);
-        has_skipped |= content == Err(FileError::TooLargeToDownload);
-        let is_changed = lab.download(path) != content;
-        let Some(content) = content.ok().filter(|content| is_changed && !content.is_empty()) else { continue };
-        let target = format!("{PREVIOUS_FOLDER}{}", path.strip_prefix(PREVIOUS_FOLDER).unwrap_or(path));
-        let (directory, name) = target.rsplit_once('/').unwrap_or_default();
-        if lab.check_upload(directory, name, content.len() as u64).is_ok() {
-            has_copied |= target != path;
-            lab.apply(&LabInput::Upload { path: target, content: content[..].into() });
-        } else {
-            has_skipped = true;
-        }
+    if !session.verdict().is_rehearsed {
+        return report;
     }
-    match has_skipped {
-        true => Some(msg!(recovery_some_files, folder = PREVIOUS_FOLDER)),
-        false => has_copied.then(|| msg!(recovery_files, folder = PREVIOUS_FOLDER)),
+    match copy_changed_files(discarded, lab, since) {
+        CopiedFiles::None => report,
+        CopiedFiles::All => format!("{report} {}", msg!(recovery_files, folder = PREVIOUS_FOLDER)),
+        CopiedFiles::Incomplete => format!("{report} {}", msg!(recovery_some_files, folder = PREVIOUS_FOLDER)),
     }
 }
 
@@ -74,12 +54,14 @@ fn copy_files(discarded: &Lab, lab: &mut Lab, since: ActionId) -> Option<String>
 fn describe_removed(discarded: &Lab, lab: &Lab) -> String {
     let mut things = removed_data(discarded, lab);
     let has_data = !things.is_empty();
-    let mut last_fault = None;
+    let is_link = |input: &LabInput| matches!(input, LabInput::Link { .. });
+    let mut last_link = None;
     for (id, action) in discarded.actions_after(ActionId::default()) {
         let is_removed = id > lab.action_cursor();
         let thing = match action {
             // A fault of a link is one action for each direction.
-            Action::Fault(fault) if is_removed && last_fault.replace(id.at()) != Some(id.at()) => {
+            Action::Fault(fault) if is_link(&fault.input) && last_link.replace(id.at()) == Some(id.at()) => None,
+            Action::Fault(fault) if is_removed => {
                 Some(describe_fault(&fault.input).unwrap_or_else(|| msg!(recovery_heal).to_owned()))
             }
             Action::Program(run) if is_removed => removed_effect(discarded, run, has_data),

@@ -1,6 +1,7 @@
 //! Carries out the recovery of a lesson's step. Each continues in a new branch, so the learner's run stays on the Timeline.
 
 use super::{Engine, FORCE_UPDATE_US};
+use crate::messages::msg;
 use ottla_lab::Lab;
 use ottla_lesson::{Moment, ReferenceRun, complete_recovery};
 use ottla_view::messages::{AttemptUpdate, Leftovers, LessonUpdate, Recovery, StepVerdict, WorkerUpdate};
@@ -62,16 +63,14 @@ impl Engine {
     /// Opens the step in a run of the lesson's own commands.
     pub(super) fn use_lesson_cluster(&mut self) -> Vec<WorkerUpdate> {
         let session = self.session.as_ref().filter(|session| session.verdict().is_rehearsed && !self.is_outdated());
-        let Some(Ok(reference)) = session.map(|session| ReferenceRun::play(session.definition(), session.step()))
-        else {
-            return Vec::new();
-        };
+        let Some(session) = session else { return Vec::new() };
+        let reference = ReferenceRun::play(session.definition(), session.step());
         self.write_drafts();
         let discarded = self.newest().clone();
-        if self.open_reference_run(reference) {
+        if reference.is_ok_and(|reference| self.open_reference_run(reference)) {
             self.recovered(Recovery::LessonCluster, &discarded)
         } else {
-            Vec::new()
+            vec![AttemptUpdate::Recovered(msg!(error_lesson_cluster).to_owned()).into()]
         }
     }
 

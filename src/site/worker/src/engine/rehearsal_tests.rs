@@ -83,3 +83,14 @@ fn frequent_inputs_do_not_prevent_an_offer() {
     });
     assert!(has_offer);
 }
+
+#[test]
+fn a_recovery_names_each_of_several_faults_at_one_instant() {
+    let mut engine = first_step();
+    for node in [2, 3] {
+        engine.respond(&InputRequest::Apply(LabInput::Node { node, action: ottla_view::NodeAction::Kill }).into());
+    }
+    let report = engine.respond(&LessonRequest::TryAgain.into()).pop();
+    let Some(WorkerUpdate::Attempt(AttemptUpdate::Recovered(report))) = report else { panic!("{report:?}") };
+    assert!(report.contains(" 2") && report.contains(" 3"), "{report}");
+}

@@ -497,6 +497,27 @@ fn restarting_an_interrupted_incident_preserves_the_learners_files() {
 }
 
 #[test]
+fn a_steps_recovery_preserves_files_from_before_a_restart_from_disks() {
+    let lesson_cluster = || ottla_view::messages::AttemptRequest::UseLessonCluster.into();
+    let cases = [(lesson_cluster(), true), (lesson_cluster(), false), (LessonRequest::TryAgain.into(), true)];
+    for (request, has_journal) in cases {
+        let mut tab = Tab::open(Some("first-records"));
+        tab.engine.handle_request(&LessonRequest::Begin { step: 0 }.into());
+        tab.type_line(0, "mkdir notes; echo lag > notes/today.txt", 1_000);
+        tab.engine.sync();
+        tab.save();
+        if !has_journal {
+            tab.store.values.remove(&run::run_key("first-records")).unwrap();
+        }
+        tab.reload_with(Replay::AfterCrash);
+        tab.engine.respond(&request);
+        let lab = tab.engine.lab();
+        assert_eq!(lab.download("previous/notes/today.txt").unwrap(), "lag\n", "{request:?}");
+        assert_eq!(lab.list_directory("previous").entries.len(), 1, "{request:?}");
+    }
+}
+
+#[test]
 fn check_results_survive_a_reload_and_a_recovery() {
     let mut tab = Tab::open(Some("challenge-producers"));
     tab.engine.handle_request(&ottla_view::messages::ChallengeRequest::StartCheck.into());
