@@ -5,6 +5,8 @@ use ottla_view::{FileError, LabInput, join_path};
 
 /// The folder for the learner's files. At their old paths, they could spoil the step again.
 pub const PREVIOUS_FOLDER: &str = "previous/";
+/// The links to directories that also have a shorter path.
+const LINKS: [&str; 2] = ["opt/kafka/config", "opt/kafka/logs"];
 
 /// Which files [`copy_to_previous`] has copied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -18,7 +20,7 @@ pub enum CopiedFiles {
     Incomplete,
 }
 
-/// The path of each file on the terminals' machine, without the nodes' files.
+/// The path of each file on the terminals' machine, without the nodes' data and server logs.
 pub fn writable_paths(lab: &Lab) -> Vec<String> {
     let (mut paths, mut directories) = (Vec::new(), vec![String::new()]);
     while let Some(directory) = directories.pop() {
@@ -26,12 +28,17 @@ pub fn writable_paths(lab: &Lab) -> Vec<String> {
             let path = join_path(&directory, &entry.name);
             if entry.size.is_some() {
                 paths.push(path);
-            } else if lab.check_upload(&path, "file", 0) != Err(FileError::ReadOnly) {
+            } else if is_own_directory(lab, &path) {
                 directories.push(path);
             }
         }
     }
     paths
+}
+
+fn is_own_directory(lab: &Lab, path: &str) -> bool {
+    let has_server_logs = path.strip_prefix("logs/").is_some_and(|node| node.parse::<i32>().is_ok());
+    !has_server_logs && !LINKS.contains(&path) && lab.check_upload(path, "file", 0) != Err(FileError::ReadOnly)
 }
 
 /// Copies files into [`PREVIOUS_FOLDER`], except those that the lab already has with the same content.
