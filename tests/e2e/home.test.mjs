@@ -105,7 +105,7 @@ test('#/glossary and its terms open the glossary page', ONLY_WHOLE, async (t) =>
 test('a returning learner continues on their path', ONLY_WHOLE, async (t) => {
   const cases = [
     [{ last: 'acks', lessons: { ...done('first-records', 'keys'), acks: { reached: 1 } } }, 'acks', /^Basics: 2 of \d+ lessons done/],
-    [{ last: 'acks', lessons: done('acks', 'min-isr', 'groups') }, 'committed', /^Basics: 3 of /],
+    [{ last: 'acks', lessons: done('acks', 'min-isr', 'at-most-once') }, 'at-least-once', /^Basics: 3 of /],
     [{ last: 'heartbeats', lessons: done('placement', 'heartbeats') }, 'replay', /^Operator: 2 of /],
     [{ last: null, lessons: done('immutable') }, 'first-records', /^Basics: 0 of /],
     [{ last: 'heartbeats', path: 'developer', lessons: done('placement', 'heartbeats') }, 'slow-poll', /^Developer: 1 of /],

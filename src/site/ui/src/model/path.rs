@@ -82,7 +82,7 @@ mod tests {
             (("basics", Some(6)), ("basics", None))
         );
         let basics = position("keys", &progress).unwrap().path;
-        assert_eq!((basics.previous("keys"), basics.next("keys")), (Some("order"), Some("replicas")));
+        assert_eq!((basics.previous("keys"), basics.next("keys")), (Some("order"), Some("groups")));
         assert_eq!((basics.previous("first-records"), basics.next("kcat")), (None, None));
         assert_eq!(follow_up_paths(basics).map(|path| path.id).collect::<Vec<_>>(), ["developer", "operator", "data"]);
         assert_eq!(position("nope", &progress), None);
