@@ -6,6 +6,9 @@ mod files;
 mod input;
 mod observe;
 mod shells;
+mod trace;
+
+pub(crate) use trace::{FrameKind, Trace};
 
 pub use disks::{DISK_BUDGET_BYTES, DiskContents, DiskFiles};
 pub use files::uploaded_bytes;
@@ -76,6 +79,8 @@ pub struct Lab {
     pub(crate) shells: Vec<Pid>,
     /// The raw trace events for `take_tapped`. `Some` in a fault test, which reads the trace itself and needs no views.
     tap: Option<Vec<TraceEvent>>,
+    /// `Some` during [`Lab::traced`].
+    copied_trace: Option<Trace>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -177,6 +182,7 @@ impl Lab {
             trace: Vec::new(),
             shells: Vec::new(),
             tap: None,
+            copied_trace: None,
         }
     }
 

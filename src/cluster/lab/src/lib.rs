@@ -30,6 +30,7 @@ mod ledger;
 mod link;
 pub mod load;
 pub mod metrics;
+pub mod moments;
 mod monitor;
 mod networks;
 mod node_log;

@@ -44,7 +44,7 @@ pub use node::BrokerNode;
 pub use replica::LogDefaults;
 pub use request_metrics::{Histogram, RequestMetrics, RequestTimes, RequestType};
 pub use view::{
-    BrokerStateName, BrokerView, DuplicateBatch, FollowerProgress, GroupKind, GroupView, MemberView, PartitionView,
-    ReplicaMarks, ReplicaRole, SharePartitionView, ShareRecordState, ShareRunView,
+    BrokerStateName, BrokerView, DuplicateBatch, FollowerProgress, GroupKind, GroupView, MemberSession, MemberView,
+    PartitionView, ReplicaMarks, ReplicaRole, SharePartitionView, ShareRecordState, ShareRunView,
 };
 pub use zookeeper::duplicate_id::DuplicateBrokerId;

@@ -147,6 +147,11 @@ impl BrokerNode {
         self.running.as_ref().map(|running| running.group_views()).unwrap_or_default()
     }
 
+    /// The sessions of a classic group that this broker coordinates, in the order in which the members joined.
+    pub fn member_sessions(&self, group: &str) -> Vec<crate::MemberSession> {
+        self.running.as_ref().map(|running| running.groups.member_sessions(group)).unwrap_or_default()
+    }
+
     /// The coordinator epoch for a group ID, whether or not the group exists. `None` unless this broker has loaded the group's
     /// `__consumer_offsets` partition.
     pub fn coordinates(&self, group: &str) -> Option<i32> {

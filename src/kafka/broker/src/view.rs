@@ -126,6 +126,18 @@ impl GroupKind {
     }
 }
 
+/// A group member's session on its coordinator.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct MemberSession {
+    /// The member ID.
+    pub member_id: String,
+    /// `session.timeout.ms`.
+    pub timeout_ms: u64,
+    /// When the session expires. `None` while the member waits for a rebalance, during which it sends no heartbeats.
+    pub deadline: Option<ottla_world::Time>,
+}
+
 /// A group member.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberView {

@@ -28,6 +28,9 @@ pub struct DiagramView {
     /// Set on the live page of `ottla serve`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub live: Option<crate::live::LiveDiagram>,
+    /// Set while a step with moments is open.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub moments: Option<crate::moments::MomentsView>,
 }
 
 /// A program that has exited, as it was while it ran.

@@ -22,6 +22,7 @@ pub mod live;
 mod load;
 mod manual;
 pub mod messages;
+pub mod moments;
 mod networks;
 mod opaque;
 mod prediction;

@@ -12,6 +12,7 @@ mod history;
 mod incident;
 mod inspect;
 mod lesson;
+mod moments;
 mod notice;
 mod resume;
 mod session;
@@ -37,6 +38,7 @@ pub use incident::{
 };
 pub use inspect::{InspectRequest, InspectUpdate};
 pub use lesson::{GoalRow, LessonRequest, LessonUpdate};
+pub use moments::MomentRequest;
 pub use notice::{Notice, RecoveryReason};
 pub use resume::{ResumeRequest, ResumeUpdate};
 pub use session::{ClusterSpec, CommandName, LabsRequest, SavedLab, SessionRequest, SessionUpdate};

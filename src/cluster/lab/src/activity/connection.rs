@@ -5,7 +5,7 @@ use super::{
     Acknowledged, Activity, FetchStart, OpenConnection, Refusal, TLS_FRAME, coordination::PendingCommit,
     members::MemberKey, rejections::is_rejection, streams::ClientRole, streams_groups,
 };
-use crate::{ledger::ProduceExchange, messages::msg, protocol::EventKind};
+use crate::{lab::FrameKind, ledger::ProduceExchange, messages::msg, protocol::EventKind};
 use bytes::Bytes;
 use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_records::{Batch, Batches, Limits};
@@ -156,6 +156,17 @@ impl ObservedConnection {
 }
 
 impl Activity {
+    /// Classifies a frame that `from` has sent. `None` if it is not in Kafka's protocol.
+    pub(crate) fn frame_kind(&self, connection: ConnectionId, from: Pid, frame: &Bytes) -> Option<FrameKind> {
+        let observed = self.connections.get(&connection).filter(|_| tls_record_size(frame).is_none())?;
+        if from == observed.client {
+            return Some(FrameKind::Request);
+        }
+        let correlation_id = ottla_wire::peek_correlation_id(frame)?;
+        let (_, request) = observed.pending.iter().find(|(id, _)| *id == correlation_id)?;
+        Some(FrameKind::Response { api_key: request.api_key, version: request.version })
+    }
+
     pub(super) fn delivered(&mut self, at: Time, connection: ConnectionId, from: Pid, frame: &Bytes) {
         let Some(observed) = self.connections.get_mut(&connection).filter(|_| tls_record_size(frame).is_none()) else {
             return;

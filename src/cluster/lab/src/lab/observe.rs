@@ -122,6 +122,7 @@ impl Lab {
             self.observe_security(&event);
             self.handle_trace_event(&event, &mut last_note);
             let event = self.signal_as_fault(&event).unwrap_or(event);
+            self.copy_to_trace(&event);
             let lines = self.activity.observe(&self.world, &self.cluster, &event);
             self.stopped_at_interesting |= lines.iter().any(|line| line.interesting);
             self.events.extend(lines);

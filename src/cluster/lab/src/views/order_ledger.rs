@@ -18,7 +18,7 @@ impl Lab {
         self.ledger_server().map(|(_, server)| server.resource())
     }
 
-    fn ledger_server(&self) -> Option<(Pid, &LedgerServer)> {
+    pub(crate) fn ledger_server(&self) -> Option<(Pid, &LedgerServer)> {
         let on_laptop = self.world.processes().filter(|info| info.host == self.cluster.laptop());
         on_laptop.filter_map(|info| Some((info.pid, self.world.process::<LedgerServer>(info.pid)?))).next()
     }

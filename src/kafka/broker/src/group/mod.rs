@@ -38,11 +38,11 @@ pub(crate) use lookup::TopicLookup;
 pub(crate) use share::{Continuation, StateWork};
 pub(crate) use streams::HeartbeatResult;
 
-use crate::{BrokerConfig, GroupView, connections::RequestId};
+use crate::{BrokerConfig, GroupView, MemberSession, connections::RequestId};
 use bytes::Bytes;
 use config::GroupConfig;
 use decision::{Outcome, RequestError};
-use ottla_collections::OrderedMap;
+use ottla_collections::{OrderedMap, StableSort};
 use ottla_wire::{RequestKind, ResponseKind, java};
 use ottla_world::{Rng, Time};
 use record::GroupRecord;
@@ -182,6 +182,19 @@ impl GroupCoordinator {
     pub(crate) fn loaded_partition_of(&self, group: &str) -> Option<i32> {
         let partition = self.partition_for(group);
         self.shards.get(&partition).filter(|shard| shard.is_loaded()).map(|_| partition)
+    }
+
+    pub(crate) fn member_sessions(&self, group: &str) -> Vec<MemberSession> {
+        let found = self.shards.values().filter(|shard| shard.is_loaded()).find_map(|shard| shard.groups.get(group));
+        let Some(kinds::Group::Classic(group)) = found else { return Vec::new() };
+        let mut members = Vec::from_iter(group.members.values());
+        members.stable_sort_by(|one, other| one.joined.cmp(&other.joined));
+        let sessions = members.into_iter().map(|member| MemberSession {
+            member_id: member.id.clone(),
+            timeout_ms: u64::try_from(member.session_timeout_ms).unwrap_or(0),
+            deadline: member.session_deadline.filter(|_| member.joining.is_none() && member.syncing.is_none()),
+        });
+        sessions.collect()
     }
 
     /// Snapshots of the groups in all fully loaded shards.

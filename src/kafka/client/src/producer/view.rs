@@ -111,6 +111,12 @@ impl Producer {
         ProducerMetrics { requests, outgoing_bytes, ..self.metrics }
     }
 
+    /// `request.timeout.ms`, and when the oldest `Produce` request in flight times out.
+    pub fn request_timeout(&self) -> (u64, Option<Time>) {
+        let timeout_ms = self.config.request_timeout_ms;
+        (timeout_ms, self.in_flight.values().map(|request| request.sent.plus_millis(timeout_ms)).min())
+    }
+
     fn queue_views(&self) -> Vec<QueueView> {
         let view = |(partition, queue): (&TopicPartition, &std::collections::VecDeque<BatchId>)| QueueView {
             partition: partition.clone(),

@@ -79,6 +79,11 @@ impl ControllerNode {
         self.running.as_ref().map(|running| view::view(running, now, wall_ms))
     }
 
+    /// The brokers' sessions, if this node is the active controller.
+    pub fn broker_sessions(&self) -> Option<&crate::controller::BrokerHeartbeats> {
+        Some(self.running.as_ref()?.active.as_ref()?.controller.heartbeats())
+    }
+
     /// The controller's metrics, or `None` before startup. Standby controllers also report the cluster's state.
     pub fn metrics(&self) -> Option<crate::ControllerMetrics> {
         let Running { active, committed, unclean_elections, .. } = self.running.as_ref()?;

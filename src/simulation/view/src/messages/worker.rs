@@ -4,8 +4,9 @@
 use super::{
     AttemptRequest, AttemptUpdate, ChallengeRequest, ChallengeUpdate, ClockRequest, ClusterUpdate, CodeRequest,
     CodeUpdate, EditorRequest, EditorUpdate, FilesRequest, FilesUpdate, HistoryRequest, HistoryUpdate, IncidentRequest,
-    IncidentUpdate, InputRequest, InspectRequest, InspectUpdate, LessonRequest, LessonUpdate, Request, ResumeRequest,
-    ResumeUpdate, SessionRequest, SessionUpdate, TerminalUpdate, Update, WhyRequest, WhyUpdate, group, group::grouped,
+    IncidentUpdate, InputRequest, InspectRequest, InspectUpdate, LessonRequest, LessonUpdate, MomentRequest, Request,
+    ResumeRequest, ResumeUpdate, SessionRequest, SessionUpdate, TerminalUpdate, Update, WhyRequest, WhyUpdate, group,
+    group::grouped,
 };
 use crate::DiagramView;
 use serde::{Deserialize, Serialize};
@@ -42,6 +43,8 @@ grouped! {
         Attempt(AttemptRequest),
         /// Ending an incident.
         Incident(IncidentRequest),
+        /// Playing a step's events as moments.
+        Moment(MomentRequest),
     }
 }
 
@@ -154,7 +157,7 @@ impl WorkerRequest {
             Self::Code(request) => request.into(),
             Self::Editor(_) => return None,
             Self::Challenge(request) => request.into(),
-            Self::Why(_) | Self::Resume(_) | Self::Attempt(_) | Self::Incident(_) => return None,
+            Self::Why(_) | Self::Resume(_) | Self::Attempt(_) | Self::Incident(_) | Self::Moment(_) => return None,
         })
     }
 }

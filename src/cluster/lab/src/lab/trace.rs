@@ -1,0 +1,40 @@
+//! Copies the trace of a part of a run, for an observer outside the lab.
+
+use super::Lab;
+use ottla_world::TraceEvent;
+
+/// Whether a frame of Kafka's protocol is a request or a response.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum FrameKind {
+    Request,
+    /// A response can be decoded only with its request's API key and version.
+    Response {
+        api_key: i16,
+        version: i16,
+    },
+}
+
+/// The events of a part of a run.
+pub(crate) type Trace = Vec<(TraceEvent, Option<FrameKind>)>;
+
+impl Lab {
+    /// Calls `run`, and returns the events that it causes. The simulation behaves the same.
+    pub(crate) fn traced(&mut self, run: impl FnOnce(&mut Lab)) -> Trace {
+        self.copied_trace = Some(Trace::new());
+        run(self);
+        self.copied_trace.take().unwrap_or_default()
+    }
+
+    /// This must precede `Activity::observe`, which forgets a request when its response arrives.
+    pub(super) fn copy_to_trace(&mut self, event: &TraceEvent) {
+        let Some(trace) = &mut self.copied_trace else { return };
+        let kind = match event {
+            TraceEvent::Sent { connection, from, frame, .. }
+            | TraceEvent::Delivered { connection, from, frame, .. } => {
+                self.activity.frame_kind(*connection, *from, frame)
+            }
+            _ => None,
+        };
+        trace.push((event.clone(), kind));
+    }
+}

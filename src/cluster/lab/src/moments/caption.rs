@@ -1,0 +1,142 @@
+//! The caption of each kind of event.
+
+use super::{
+    ClientNames,
+    event::{Append, Event, Produce},
+};
+use crate::messages::msg;
+use ottla_fact::PartitionChange;
+use ottla_world::Pid;
+
+/// The longest text of a user that a caption quotes, in characters.
+const MAX_QUOTED_CHARS: usize = 20;
+/// The maximum number of items that a caption lists.
+const MAX_LISTED: usize = 5;
+
+/// The start of a user's text, without the characters that mark up a caption.
+pub(super) fn plain(text: &str) -> String {
+    text.chars().filter(|sign| !matches!(sign, '`' | '*') && !sign.is_control()).take(MAX_QUOTED_CHARS).collect()
+}
+
+pub(super) fn commas(items: &[impl ToString]) -> String {
+    items.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
+}
+
+/// Items as a part of a sentence: "1, 2 and 3".
+fn list(items: &[impl ToString]) -> String {
+    match items {
+        _ if items.len() > MAX_LISTED => {
+            msg!(moment_list_more, first = commas(&items[..MAX_LISTED]), count = items.len() - MAX_LISTED)
+        }
+        [first @ .., last] if !first.is_empty() => msg!(moment_list, first = commas(first), last = last.to_string()),
+        _ => commas(items),
+    }
+}
+
+pub(super) fn name(pid: Pid, names: ClientNames<'_>) -> String {
+    names(pid).unwrap_or_else(|| msg!(moment_client, pid = pid.0))
+}
+
+pub(super) fn caption(event: &Event, names: ClientNames<'_>) -> String {
+    use Event::*;
+    let name = |pid: &Pid| name(*pid, names);
+    match event {
+        BrokerCrashed(broker) => msg!(moment_broker_crashed, broker),
+        BrokerPaused(broker) => msg!(moment_broker_paused, broker),
+        ClientCrashed { pid, is_consumer: true } => msg!(moment_consumer_crashed, client = name(pid)),
+        ClientCrashed { pid, .. } => msg!(moment_producer_crashed, client = name(pid)),
+        Produced(produce) => produced(produce, &name(&produce.pid)),
+        ProduceLost(pid) => msg!(moment_produce_lost, client = name(pid)),
+        Acknowledged { offset, acks: Some(1), .. } => msg!(moment_ack_leader, offset),
+        Acknowledged { offset, acks: Some(_), .. } => msg!(moment_ack_all, offset),
+        Acknowledged { pid, offset, .. } => msg!(moment_ack, client = name(pid), offset),
+        ResponseLost(pid) => msg!(moment_response_lost, client = name(pid)),
+        Rejected { broker, error, is_retry: true, .. } => msg!(moment_retry_rejected, broker, error),
+        Rejected { broker, error, .. } => msg!(moment_rejected, broker, error),
+        TimedOut { pid, .. } => msg!(moment_timed_out, client = name(pid)),
+        GaveUp { pid, count } => msg!(moment_gave_up, client = name(pid), count = *count),
+        Replicated { followers, .. } => msg!(moment_replicated, count = followers.len(), ids = list(followers)),
+        FetchLost { followers } => msg!(moment_fetch_lost, count = followers.len(), ids = list(followers)),
+        Confirmed { followers, offset, high_watermark, .. } => confirmed(followers, *offset, *high_watermark),
+        Heartbeats { silent, .. } if silent.is_empty() => msg!(moment_heartbeats).to_owned(),
+        Heartbeats { silent, .. } => msg!(moment_heartbeats_missing, count = silent.len(), ids = list(silent)),
+        SessionExpired { broker, change } => session_expired(*broker, change.as_ref()),
+        FollowerRemoved(follower) => msg!(moment_follower_removed, follower),
+        FollowerAdded(follower) => msg!(moment_follower_added, follower),
+        IsrChanged { isr, has_committed: true } => msg!(moment_isr_commits, count = isr.len(), ids = list(isr)),
+        IsrChanged { isr, .. } => msg!(moment_isr_changed, count = isr.len(), ids = list(isr)),
+        Elected { leader, lost } => msg!(moment_elected, leader, count = *lost),
+        RecordsLost(count) => msg!(moment_records_lost, count = *count),
+        Fetched { pid, first, last, count } => msg!(moment_fetched, client = name(pid), first, last, count = *count),
+        Charged { pid, orders, repeated } => charged(&name(pid), orders, repeated),
+        Committed { pid, offsets } => {
+            msg!(moment_committed, client = name(pid), count = offsets.len(), offsets = list(offsets))
+        }
+        Resumed { pid, offsets } => {
+            msg!(moment_resumed, client = name(pid), count = offsets.len(), offsets = list(offsets))
+        }
+        Joining { pid, has_others: true } => msg!(moment_joining_others, client = name(pid)),
+        Joining { pid, .. } => msg!(moment_joining, client = name(pid)),
+        MemberExpired { .. } => msg!(moment_member_expired).to_owned(),
+        Assigned { pid, partitions } => {
+            msg!(moment_assigned, client = name(pid), count = partitions.len(), partitions = list(partitions))
+        }
+    }
+}
+
+/// The caption of the wait for an event that a timer causes.
+pub(super) fn wait(event: &Event, names: ClientNames<'_>) -> Option<String> {
+    match event {
+        Event::SessionExpired { broker, .. } => Some(msg!(moment_wait_session, broker)),
+        Event::FollowerRemoved(follower) => Some(msg!(moment_wait_follower, follower)),
+        Event::MemberExpired { .. } => Some(msg!(moment_wait_member).to_owned()),
+        Event::TimedOut { pid, .. } => Some(msg!(moment_wait_response, client = name(*pid, names))),
+        _ => None,
+    }
+}
+
+fn produced(produce: &Produce, client: &str) -> String {
+    let Produce { broker, count, acks, .. } = *produce;
+    let records = match produce.value.as_deref() {
+        Some(value) if count == 1 && !value.trim().is_empty() && plain(value) == value => format!("`{value}`"),
+        _ => msg!(moment_records, count),
+    };
+    let request = match produce.is_retry {
+        true => msg!(moment_retries, client, records, broker),
+        false => msg!(moment_sends, client, records, broker),
+    };
+    let outcome = match produce.append {
+        Append::At(offset) => msg!(moment_appends, count, offset),
+        Append::Duplicate => msg!(moment_appends_duplicate).to_owned(),
+        Append::Deduplicated(sequence) => msg!(moment_deduplicates, sequence),
+        Append::Nothing(_) if acks == 0 => msg!(moment_appends_nothing_silently).to_owned(),
+        Append::Nothing(_) => msg!(moment_appends_nothing).to_owned(),
+    };
+    format!("{request} {outcome}")
+}
+
+fn confirmed(followers: &[i32], offset: i64, high_watermark: Option<i64>) -> String {
+    let fetch = msg!(moment_confirmed, count = followers.len(), ids = list(followers), offset, last = offset - 1);
+    match high_watermark {
+        Some(offset) => format!("{fetch} {}", msg!(moment_watermark, offset)),
+        None => fetch,
+    }
+}
+
+fn session_expired(broker: i32, change: Option<&PartitionChange>) -> String {
+    match change.map(|change| (change.leader, change.leader == change.leader_before)) {
+        None => msg!(moment_fenced, broker),
+        Some((_, true)) => msg!(moment_fenced_follower, broker),
+        Some((Some(leader), false)) => msg!(moment_fenced_leader, broker, leader),
+        Some((None, false)) => msg!(moment_fenced_last, broker),
+    }
+}
+
+fn charged(client: &str, orders: &[String], repeated: &[String]) -> String {
+    let (count, listed) = (orders.len(), list(orders));
+    match repeated.len() {
+        0 => msg!(moment_charged, client, count, orders = listed),
+        all if all == count => msg!(moment_charged_again, client, count, orders = listed),
+        count => msg!(moment_charged_some_again, client, orders = listed, count, repeated = list(repeated)),
+    }
+}

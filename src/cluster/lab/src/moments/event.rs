@@ -1,0 +1,173 @@
+//! The events that can become moments.
+
+use ottla_fact::{PartitionChange, TopicPartition};
+use ottla_view::moments::{Endpoint, Message, MomentFilter, MomentKind};
+use ottla_world::{ConnectionId, Pid, Time};
+
+/// An event with its time and messages.
+#[derive(Clone, Debug)]
+pub(super) struct Found {
+    /// It differs from `at` once several events are merged.
+    pub(super) first_at: Time,
+    pub(super) at: Time,
+    pub(super) event: Event,
+    pub(super) messages: Vec<Message>,
+    /// The connection and sender of its frame, if that has not arrived.
+    pub(super) lost_on: Option<(ConnectionId, Endpoint)>,
+}
+
+/// A `Produce` request for one partition that reached a broker.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Produce {
+    pub(super) pid: Pid,
+    pub(super) broker: i32,
+    pub(super) partition: TopicPartition,
+    pub(super) count: u64,
+    /// The value of its first record.
+    pub(super) value: Option<String>,
+    pub(super) acks: i16,
+    pub(super) is_retry: bool,
+    pub(super) append: Append,
+}
+
+/// What a broker did with a batch.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Append {
+    /// It appended the batch at this offset.
+    At(i64),
+    /// It appended a batch that its log already had.
+    Duplicate,
+    /// It recognized this sequence number.
+    Deduplicated(i32),
+    /// It appended nothing. The batch has this sequence number, or -1.
+    Nothing(i32),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Event {
+    BrokerCrashed(i32),
+    BrokerPaused(i32),
+    ClientCrashed {
+        pid: Pid,
+        is_consumer: bool,
+    },
+
+    Produced(Produce),
+    ProduceLost(Pid),
+    /// `acks` is unknown if the request was sent before the search began.
+    Acknowledged {
+        pid: Pid,
+        offset: i64,
+        acks: Option<i16>,
+    },
+    ResponseLost(Pid),
+    Rejected {
+        pid: Pid,
+        broker: i32,
+        error: &'static str,
+        is_retry: bool,
+    },
+    TimedOut {
+        pid: Pid,
+        timeout_ms: u64,
+    },
+    GaveUp {
+        pid: Pid,
+        count: u64,
+    },
+
+    Replicated {
+        partition: TopicPartition,
+        followers: Vec<i32>,
+    },
+    FetchLost {
+        followers: Vec<i32>,
+    },
+    /// Followers fetched from the offset after their new records. `high_watermark` is set if that advanced it.
+    Confirmed {
+        partition: TopicPartition,
+        followers: Vec<i32>,
+        offset: i64,
+        high_watermark: Option<i64>,
+    },
+
+    Heartbeats {
+        brokers: Vec<i32>,
+        silent: Vec<i32>,
+    },
+    SessionExpired {
+        broker: i32,
+        change: Option<PartitionChange>,
+    },
+    FollowerRemoved(i32),
+    FollowerAdded(i32),
+    /// A partition's leader learned of the controller's change.
+    IsrChanged {
+        isr: Vec<i32>,
+        has_committed: bool,
+    },
+    Elected {
+        leader: i32,
+        lost: u64,
+    },
+    RecordsLost(u64),
+
+    Fetched {
+        pid: Pid,
+        first: i64,
+        last: i64,
+        count: u64,
+    },
+    Charged {
+        pid: Pid,
+        orders: Vec<String>,
+        repeated: Vec<String>,
+    },
+    Committed {
+        pid: Pid,
+        offsets: Vec<i64>,
+    },
+    /// A member read the committed offsets of its partitions.
+    Resumed {
+        pid: Pid,
+        offsets: Vec<i64>,
+    },
+
+    Joining {
+        pid: Pid,
+        has_others: bool,
+    },
+    MemberExpired {
+        pid: Option<Pid>,
+        timeout_ms: u64,
+    },
+    Assigned {
+        pid: Pid,
+        partitions: Vec<i32>,
+    },
+}
+
+impl Event {
+    /// The kind that a step must choose to see this event. `None` for a crash, an error or a loss.
+    pub(super) fn kind(&self) -> Option<MomentKind> {
+        use Event::*;
+        match self {
+            BrokerCrashed(_) | BrokerPaused(_) | ClientCrashed { .. } => None,
+            ProduceLost(_) | ResponseLost(_) | Rejected { .. } | TimedOut { .. } | GaveUp { .. } => None,
+            RecordsLost(_) | Elected { lost: 1.., .. } => None,
+            Produced(_) | Acknowledged { .. } => Some(MomentKind::Produce),
+            Replicated { .. } | FetchLost { .. } | Confirmed { .. } => Some(MomentKind::Replication),
+            Heartbeats { .. } => Some(MomentKind::Heartbeats),
+            SessionExpired { .. } | FollowerRemoved(_) | FollowerAdded(_) => Some(MomentKind::Isr),
+            IsrChanged { .. } | Elected { .. } => Some(MomentKind::Isr),
+            Fetched { .. } => Some(MomentKind::Fetch),
+            Charged { .. } => Some(MomentKind::Processing),
+            Committed { .. } | Resumed { .. } => Some(MomentKind::Commit),
+            Joining { .. } | MemberExpired { .. } | Assigned { .. } => Some(MomentKind::Group),
+        }
+    }
+
+    pub(super) fn is_chosen(&self, filter: &MomentFilter) -> bool {
+        self.kind().is_none_or(|kind| filter.has(kind))
+    }
+}

@@ -1,0 +1,187 @@
+//! Finds the moments of a run: the events that the diagram shows one at a time.
+//!
+//! A [`MomentFinder`] runs a lab one instant at a time. It reads the frames and facts of each instant, and compares the state
+//! before and after it. It only observes, so a clone of the lab has the same moments as the lab itself will have.
+
+mod caption;
+mod consume;
+mod controller;
+mod event;
+mod frame;
+mod produce;
+mod replication;
+mod select;
+mod state;
+mod timers;
+
+use crate::{Lab, Ledger, lab::Trace};
+use event::{Event, Found};
+use frame::Frame;
+use ottla_collections::OrderedMap;
+use ottla_fact::{PartitionChange, TopicPartition};
+use ottla_view::{
+    LabInput,
+    moments::{Message, MomentFilter, MomentView},
+};
+use ottla_world::{Fault, Pid, Signal, Time, TraceEvent};
+use state::State;
+pub use timers::timer_cards;
+
+/// The search ends after this many events or instants, so that a busy cluster cannot delay the page.
+const MAX_EVENTS: usize = 60;
+const MAX_INSTANTS: u32 = 20_000;
+/// The shell's exit code for a process that SIGKILL has ended.
+const KILLED: u8 = 137;
+
+/// The name of a client in captions, if the lesson has one for it.
+pub type ClientNames<'a> = &'a dyn Fn(Pid) -> Option<String>;
+
+/// Collects the moments of a lab from now on.
+#[derive(Debug)]
+pub struct MomentFinder {
+    filter: MomentFilter,
+    start: Time,
+    instants: u32,
+    /// The state before the instant that is being observed.
+    before: State,
+    found: Vec<Found>,
+    /// The delivery ledger at the start, which has the batches that were sent earlier.
+    earlier: Ledger,
+    batch_crcs: Vec<u32>,
+    /// The followers that have received records, and have not fetched since.
+    unconfirmed: Vec<(i32, TopicPartition)>,
+    /// The controller's changes that have not reached their partition's leader.
+    unannounced: Vec<PartitionChange>,
+    /// The clients whose `OffsetCommit` has arrived, with their groups.
+    committers: Vec<(Pid, String)>,
+    fetch_offsets: OrderedMap<(Pid, TopicPartition), i64>,
+}
+
+/// The lab at the end of an instant.
+#[derive(Clone, Copy)]
+struct Now<'a> {
+    lab: &'a Lab,
+    state: &'a State,
+}
+
+impl MomentFinder {
+    /// Starts at the lab's present.
+    pub fn new(lab: &Lab, filter: MomentFilter) -> MomentFinder {
+        MomentFinder {
+            before: State::read(lab, &filter),
+            filter,
+            start: lab.now(),
+            instants: 0,
+            found: Vec::new(),
+            earlier: lab.ledger().clone(),
+            batch_crcs: Vec::new(),
+            unconfirmed: Vec::new(),
+            unannounced: Vec::new(),
+            committers: Vec::new(),
+            fetch_offsets: OrderedMap::new(),
+        }
+    }
+
+    /// Applies an input to the lab.
+    pub fn apply(&mut self, lab: &mut Lab, input: &LabInput) {
+        let trace = lab.traced(|lab| _ = lab.apply(input));
+        self.observe(lab, &trace);
+    }
+
+    /// Runs the lab up to `until`. Returns false if the search has reached its limits before that.
+    pub fn run_until(&mut self, lab: &mut Lab, until: Time) -> bool {
+        while let Some(at) = lab.next_event_at().filter(|at| *at <= until) {
+            if self.found.len() >= MAX_EVENTS || self.instants >= MAX_INSTANTS {
+                return false;
+            }
+            self.instants += 1;
+            let trace = lab.traced(|lab| lab.run_until(at));
+            if !trace.is_empty() {
+                self.observe(lab, &trace);
+            }
+        }
+        lab.run_until(until);
+        true
+    }
+
+    /// The moments so far, in order.
+    pub fn finish(self, names: ClientNames<'_>) -> Vec<MomentView> {
+        let mut previous_us = self.start.as_micros();
+        let view = |found: Found| {
+            let mut moment = MomentView::default();
+            moment.before_us = found.first_at.as_micros().saturating_sub(1).max(previous_us);
+            moment.at_us = found.at.as_micros();
+            moment.caption = caption::caption(&found.event, names);
+            moment.wait = caption::wait(&found.event, names);
+            moment.expired = timers::expired(&found, names);
+            moment.messages = found.messages;
+            previous_us = moment.at_us;
+            moment
+        };
+        select::select(self.found).into_iter().map(view).collect()
+    }
+
+    fn observe(&mut self, lab: &Lab, trace: &Trace) {
+        let state = State::read(lab, &self.filter);
+        let now = Now { lab, state: &state };
+        for (event, kind) in trace {
+            if let Some(frame) = kind.and_then(|kind| Frame::decode(lab, event, kind)) {
+                self.observe_frame(now, &frame);
+            }
+            match event {
+                TraceEvent::Delivered { from, to, .. } => self.observe_charge(now, *from, *to),
+                TraceEvent::Note { note, .. } => note.fact().into_iter().for_each(|fact| self.observe_fact(now, fact)),
+                _ => self.observe_fault(now, event),
+            }
+        }
+        self.observe_producers(now);
+        self.observe_leaders(now);
+        self.observe_commits(now);
+        self.before = state;
+    }
+
+    fn observe_frame(&mut self, now: Now<'_>, frame: &Frame) {
+        if frame.has_arrived {
+            // TCP retransmits, so a frame that was held up is not lost after all.
+            self.found.retain(|found| found.lost_on != Some((frame.connection, frame.from)));
+        }
+        let known = self.found.len();
+        self.observe_produce(now, frame);
+        self.observe_replication(now, frame);
+        if frame.has_arrived {
+            self.observe_heartbeat(now, frame);
+            self.observe_consumer(now, frame);
+        } else {
+            self.found[known..].iter_mut().for_each(|found| found.lost_on = Some((frame.connection, frame.from)));
+        }
+    }
+
+    fn observe_fault(&mut self, now: Now<'_>, event: &TraceEvent) {
+        let broker = |pid: Pid| {
+            let id = now.lab.cluster.kafka_server(pid)?;
+            now.lab.cluster.ids(crate::NodeKind::Broker).find(|broker| *broker == id)
+        };
+        let event = match event {
+            TraceEvent::Exited { pid, status, .. } if status.is_none_or(|status| status.shell_code() == KILLED) => {
+                let client =
+                    now.lab.activity.behavior(*pid).filter(|it| it.producer.is_some() || it.consumer.is_some());
+                let client = client.map(|it| Event::ClientCrashed { pid: *pid, is_consumer: it.consumer.is_some() });
+                broker(*pid).map(Event::BrokerCrashed).or(client)
+            }
+            TraceEvent::Fault { fault: Fault::Signal { pid, signal: Signal::Stop }, .. } => {
+                broker(*pid).map(Event::BrokerPaused)
+            }
+            _ => None,
+        };
+        if let Some(event) = event {
+            self.add(now, event, None);
+        }
+    }
+
+    fn add(&mut self, now: Now<'_>, event: Event, message: Option<Message>) {
+        if event.is_chosen(&self.filter) {
+            let (at, messages) = (now.lab.now(), Vec::from_iter(message));
+            self.found.push(Found { first_at: at, at, event, messages, lost_on: None });
+        }
+    }
+}

@@ -1,0 +1,73 @@
+//! Finds the events between a leader and its followers.
+
+use super::{
+    MomentFinder, Now,
+    event::Event,
+    frame::{Frame, add_records},
+};
+use crate::messages::msg;
+use ottla_view::moments::Endpoint;
+use ottla_wire::{
+    RequestKind, ResponseKind,
+    messages::{FetchRequest, FetchResponse},
+};
+
+impl MomentFinder {
+    pub(super) fn observe_replication(&mut self, now: Now<'_>, frame: &Frame) {
+        let (Endpoint::Broker(from), Endpoint::Broker(to)) = (frame.from, frame.to) else { return };
+        match (&frame.request, &frame.response, frame.has_arrived) {
+            (Some(RequestKind::Fetch(request)), _, true) => self.follower_fetch(now, frame, request, (to, from)),
+            (_, Some(ResponseKind::Fetch(response)), true) => self.leader_response(now, frame, response, to),
+            (Some(RequestKind::Fetch(_)), _, false) => self.lost_fetch(now, frame, (to, from)),
+            (_, Some(ResponseKind::Fetch(_)), false) => self.lost_fetch(now, frame, (from, to)),
+            _ => {}
+        }
+    }
+
+    fn leader_response(&mut self, now: Now<'_>, frame: &Frame, response: &FetchResponse, follower: i32) {
+        for topic in &response.responses {
+            for data in &topic.partitions {
+                let Some(partition) = now.state.partition(topic.topic_id, &topic.topic, data.partition_index) else {
+                    continue;
+                };
+                let [before, after] = [&self.before, now.state]
+                    .map(|state| state.replica(follower, &partition).map(|it| it.log_end_offset));
+                let mut message = frame.message(msg!(message_records), &partition);
+                if after > before && add_records(&mut message, now.lab, &partition, data.records.as_ref(), 0).is_some()
+                {
+                    self.unconfirmed.push((follower, partition.clone()));
+                    self.add(now, Event::Replicated { partition, followers: vec![follower] }, Some(message));
+                }
+            }
+        }
+    }
+
+    /// Followers fetch all the time. Only the first fetch after new records tells the leader anything.
+    fn follower_fetch(&mut self, now: Now<'_>, frame: &Frame, request: &FetchRequest, (leader, follower): (i32, i32)) {
+        for topic in &request.topics {
+            for data in &topic.partitions {
+                let Some(partition) = now.state.partition(topic.topic_id, &topic.topic, data.partition) else {
+                    continue;
+                };
+                let Some(index) = self.unconfirmed.iter().position(|(id, name)| *id == follower && *name == partition)
+                else {
+                    continue;
+                };
+                self.unconfirmed.remove(index);
+                let (offset, followers) = (data.fetch_offset, vec![follower]);
+                let message = frame.message(msg!(message_fetch_offset, offset), &partition);
+                let high_watermark = now.state.advanced_watermark(&self.before, leader, &partition);
+                self.add(now, Event::Confirmed { partition, followers, offset, high_watermark }, Some(message));
+            }
+        }
+    }
+
+    /// A frame of a fetch session lists only the partitions that changed, so the replicas say what it is for.
+    fn lost_fetch(&mut self, now: Now<'_>, frame: &Frame, (leader, follower): (i32, i32)) {
+        let led = now.state.replicas.iter().filter(|replica| replica.broker == leader && replica.is_leader);
+        for replica in led.filter(|replica| now.state.replica(follower, &replica.partition).is_some()) {
+            let message = frame.message(msg!(message_fetch), &replica.partition);
+            self.add(now, Event::FetchLost { followers: vec![follower] }, Some(message));
+        }
+    }
+}

@@ -1,0 +1,105 @@
+//! Turns events into a few moments: it merges those that belong together, and drops repetitions and details.
+
+use super::{
+    consume::charge_message,
+    event::{Event, Found},
+};
+
+/// The number of moments that a learner can follow. Only crashes, errors and losses may exceed it.
+const MAX_MOMENTS: usize = 6;
+/// Events this close, in milliseconds, are concurrent: they are merged even if another one lies between them.
+const CONCURRENT_MS: u64 = 1;
+
+pub(super) fn select(events: Vec<Found>) -> Vec<Found> {
+    let mut moments: Vec<Found> = Vec::new();
+    for found in events {
+        if let Some(index) = merge_into(&mut moments, &found) {
+            let merged = moments.remove(index);
+            moments.push(merged);
+        } else if !is_repetition(&moments, &found) {
+            moments.push(found);
+        }
+    }
+    while moments.len() > MAX_MOMENTS {
+        let optional = moments.iter().enumerate().filter(|(_, found)| found.event.kind().is_some());
+        let Some((index, _)) = optional.max_by_key(|(_, found)| dispensability(&found.event)) else { break };
+        moments.remove(index);
+    }
+    moments
+}
+
+/// The events with the highest value are dropped first, starting with the last one.
+fn dispensability(event: &Event) -> u8 {
+    match event {
+        Event::Assigned { .. } | Event::Joining { has_others: false, .. } => 3,
+        Event::Confirmed { high_watermark: None, .. } => 2,
+        Event::Heartbeats { .. } => 1,
+        _ => 0,
+    }
+}
+
+fn is_repetition(moments: &[Found], found: &Found) -> bool {
+    moments.iter().any(|earlier| match (&earlier.event, &found.event) {
+        (Event::Heartbeats { .. }, Event::Heartbeats { .. }) => true,
+        _ => earlier.event == found.event && earlier.messages == found.messages,
+    })
+}
+
+/// Adds an event to a recent moment, and returns that moment's index.
+fn merge_into(moments: &mut [Found], found: &Found) -> Option<usize> {
+    let last = moments.len().checked_sub(1)?;
+    let is_parallel = matches!(found.event, Event::Replicated { .. } | Event::Confirmed { .. });
+    for (index, moment) in moments.iter_mut().enumerate().rev() {
+        if index < last && !(is_parallel && found.at.millis_since(moment.at) < CONCURRENT_MS) {
+            return None;
+        }
+        if merge(&mut moment.event, &found.event) {
+            moment.at = found.at;
+            moment.messages.retain(|message| !found.messages.contains(message));
+            moment.messages.extend(found.messages.iter().cloned());
+            if let Event::Charged { pid, orders, .. } = &moment.event {
+                moment.messages = vec![charge_message(*pid, orders)];
+            }
+            return Some(index);
+        }
+    }
+    None
+}
+
+/// Extends `event` by `later` if one caption can describe both.
+fn merge(event: &mut Event, later: &Event) -> bool {
+    use Event::*;
+    match (event, later) {
+        (Replicated { partition, followers }, Replicated { partition: other, followers: more })
+            if partition == other && !more.iter().any(|id| followers.contains(id)) =>
+        {
+            add_ids(followers, more);
+        }
+        (
+            Confirmed { partition, followers, offset, high_watermark },
+            Confirmed { partition: other, followers: more, offset: other_offset, high_watermark: advanced },
+        ) if partition == other && offset == other_offset => {
+            add_ids(followers, more);
+            *high_watermark = advanced.or(*high_watermark);
+        }
+        (FetchLost { followers }, FetchLost { followers: more }) => add_ids(followers, more),
+        (Heartbeats { brokers, .. }, Heartbeats { brokers: more, .. }) => add_ids(brokers, more),
+        (Elected { leader, lost }, Elected { leader: other, lost: more }) if leader == other => *lost += more,
+        (Charged { pid, orders, repeated }, Charged { pid: other, orders: more, repeated: again }) if pid == other => {
+            orders.extend(more.iter().cloned());
+            repeated.extend(again.iter().cloned());
+        }
+        (event @ (FollowerRemoved(_) | FollowerAdded(_) | IsrChanged { .. }), _) if event == later => {}
+        _ => return false,
+    }
+    true
+}
+
+/// Adds broker ids to a sorted list.
+fn add_ids(ids: &mut Vec<i32>, more: &[i32]) {
+    for id in more {
+        if let Err(index) = ids.binary_search(id) {
+            ids.insert(index, *id);
+        }
+    }
+}

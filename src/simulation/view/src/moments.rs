@@ -1,0 +1,201 @@
+//! Moments: the events of a run that the diagram shows one at a time, with their messages and timers.
+
+use crate::RecordCell;
+use serde::{Deserialize, Serialize};
+
+/// A kind of event that a step can choose. Crashes, errors and losses need no choice.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum MomentKind {
+    /// A `Produce` request and its response.
+    Produce,
+    /// A producer's request timer.
+    RequestTimeout,
+    /// The followers' fetches.
+    Replication,
+    /// The leader's timer for each follower.
+    FollowerLag,
+    /// The brokers' heartbeats and session timers.
+    Heartbeats,
+    /// A change of a partition's ISR or leader.
+    Isr,
+    /// A consumer's fetch that returns records.
+    Fetch,
+    /// A charge in the order ledger.
+    Processing,
+    /// Committing an offset, and reading it back.
+    Commit,
+    /// Joining a classic group, and the members' session timers.
+    Group,
+}
+
+impl MomentKind {
+    /// Each kind with its name in lesson files.
+    pub const NAMES: &[(&str, MomentKind)] = &[
+        ("produce", Self::Produce),
+        ("request_timeout", Self::RequestTimeout),
+        ("replication", Self::Replication),
+        ("follower_lag", Self::FollowerLag),
+        ("heartbeats", Self::Heartbeats),
+        ("isr", Self::Isr),
+        ("fetch", Self::Fetch),
+        ("processing", Self::Processing),
+        ("commit", Self::Commit),
+        ("group", Self::Group),
+    ];
+
+    /// The kind with this name.
+    pub fn from_name(name: &str) -> Option<MomentKind> {
+        Self::NAMES.iter().find(|(known, _)| *known == name).map(|(_, kind)| *kind)
+    }
+}
+
+/// The events that become moments.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct MomentFilter {
+    /// Their kinds. Without any, there are no moments.
+    pub kinds: Vec<MomentKind>,
+    /// Their topics. Empty for all that are not internal.
+    pub topics: Vec<String>,
+}
+
+impl MomentFilter {
+    /// A filter for the kinds with these names.
+    pub fn new(kinds: &[String], topics: &[String]) -> MomentFilter {
+        let kinds = kinds.iter().filter_map(|name| MomentKind::from_name(name)).collect();
+        MomentFilter { kinds, topics: topics.to_vec() }
+    }
+
+    /// Whether a kind is chosen.
+    pub fn has(&self, kind: MomentKind) -> bool {
+        self.kinds.contains(&kind)
+    }
+
+    /// Whether a topic's events are chosen.
+    pub fn has_topic(&self, topic: &str) -> bool {
+        if self.topics.is_empty() { !topic.starts_with("__") } else { self.topics.iter().any(|name| name == topic) }
+    }
+}
+
+/// The sender or receiver of a message, or the owner of a timer.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum Endpoint {
+    /// The client with this process id.
+    Program(u32),
+    /// The broker with this id.
+    Broker(i32),
+    /// The active controller.
+    #[default]
+    Controller,
+    /// A group's coordinator.
+    Coordinator,
+    /// The order ledger, outside Kafka.
+    Ledger,
+}
+
+/// How a message is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum MessageKind {
+    /// A request that arrived.
+    Request,
+    /// A response that arrived.
+    Response,
+    /// A response with an error.
+    Error,
+    /// A request or response that its link did not deliver.
+    Lost,
+}
+
+/// A request or response that was really sent.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Message {
+    /// How it is drawn.
+    pub kind: MessageKind,
+    /// Its sender.
+    pub from: Endpoint,
+    /// Its receiver.
+    pub to: Endpoint,
+    /// A few words on its content.
+    pub label: String,
+    /// The partition that it is about, such as `orders-0`.
+    pub partition: Option<String>,
+    /// The first records that it carries.
+    pub records: Vec<RecordCell>,
+    /// The number of records that it carries.
+    pub record_count: u64,
+}
+
+impl Message {
+    /// A message without a partition or records.
+    pub fn new(kind: MessageKind, from: Endpoint, to: Endpoint, label: String) -> Message {
+        Message { kind, from, to, label, partition: None, records: Vec::new(), record_count: 0 }
+    }
+}
+
+/// A timeout that a server or client is tracking.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Timer {
+    /// What is being timed.
+    pub label: String,
+    /// The setting's value, in milliseconds.
+    pub timeout_ms: u64,
+    /// When it expires, in microseconds of virtual time. `None` while it is not running.
+    pub deadline_us: Option<u64>,
+    /// Whether the event that would restart it is overdue.
+    pub is_stalled: bool,
+}
+
+/// A server or client with the timers that it owns.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct TimerCard {
+    /// The server or client.
+    pub owner: Endpoint,
+    /// The name of the timers' setting. Empty if the step is not about them.
+    pub setting: String,
+    /// The timers.
+    pub timers: Vec<Timer>,
+    /// What the owner has recorded, such as an ISR or a committed offset. Names are between backticks.
+    pub notes: Vec<String>,
+}
+
+/// One event, or several of one kind that belong together.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct MomentView {
+    /// The last time before its effects, in microseconds.
+    pub before_us: u64,
+    /// The time at which it is complete, in microseconds.
+    pub at_us: u64,
+    /// What happens. Code is between backticks, and the key words are between `**`.
+    pub caption: String,
+    /// The caption of the wait before it, if a timer causes it.
+    pub wait: Option<String>,
+    /// Its requests and responses.
+    pub messages: Vec<Message>,
+    /// A timer that its owner has discarded on expiry.
+    pub expired: Option<(Endpoint, Timer)>,
+}
+
+/// The moments of the open step, and the one that the view shows.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct MomentsView {
+    /// The number of moments.
+    pub count: u32,
+    /// The index of the one that is shown or awaited. `None` while time runs as usual.
+    pub current: Option<u32>,
+    /// The virtual time since the first moment, in microseconds.
+    pub elapsed_us: u64,
+    /// The caption of the moment or wait. See [`MomentView::caption`].
+    pub caption: String,
+    /// The messages to draw.
+    pub messages: Vec<Message>,
+    /// The servers and clients whose timers or decisions the step is about.
+    pub cards: Vec<TimerCard>,
+}
