@@ -103,7 +103,7 @@ for (const [size] of looks(SIZES, 'laptop')) {
     await check('reveal-timeline');
     const now = async () => Number(await page.locator('main').getAttribute('data-now-ms'));
     const end = await now();
-    await page.getByRole('button', { name: 'Watch again' }).click();
+    await page.getByRole('button', { name: 'Replay the moments' }).click();
     await settles(page, async () => await now() < end - 3000, true);
     await page.goto(new URL('review.html', page.url()).href);
     await page.getByText('What happens to the two new records?').waitFor();

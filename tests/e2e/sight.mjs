@@ -30,6 +30,9 @@ function inspect(isThorough) {
     if (!isInSight(action)) faults.push(`The action ${words(action)} is hidden.`);
   }
   faults.push(...subjects.map((place) => `The marked subject ${place} is hidden.`));
+  for (const part of shown('.stage :is(.message, .timer), .moment-caption')) {
+    if (!isInSight(part)) (isNarrow ? notes : faults).push(`The moment's ${words(part)} is hidden.`);
+  }
   for (const sentence of shown('.sentence.is-marked')) {
     const place = sentence.dataset.look;
     const isDrawn = place?.startsWith('output:') ? shown('.terminal-row.is-quoted mark').some(isInSight) : marked.length > 0;

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { advance } from './engine.mjs';
 import { hasResult } from './experiment.mjs';
 import { learn, placesOf } from './learner.mjs';
+import { visitMoments } from './moments.mjs';
 import { retry } from './retry.mjs';
 import { inspectScreen } from './sight.mjs';
 
@@ -38,7 +39,8 @@ async function settle(page) {
 }
 
 /**
- * Plays the open lesson. A frame is taken when a step opens, before a task that follows a new sentence, and for each sentence at its end.
+ * Plays the open lesson. A frame is taken when a step opens, before a task that follows a new sentence, at each moment, and for
+ * each sentence at the step's end.
  * @param {import('playwright-core').Page} page
  * @param {string} lesson
  * @param {'mouse' | 'touch'} by
@@ -68,6 +70,7 @@ export async function record(page, lesson, by) {
     if (now.offer === 'skip') return;
     last = now;
     if (now.offer !== 'next' && !isOpening && fresh.length === 0 && now.offer !== 'answer') return;
+    if (now.offer === 'next') await visitMoments(page, (number) => take(`${name}, moment ${number}`));
     if (now.offer === 'next' && !isOpening) await advance(page, 1000);
     const moment = now.offer === 'next' ? 'after' : 'during';
     await take(`${name}, ${isOpening ? 'before' : moment}`);

@@ -57,6 +57,7 @@ Usage: cargo xtask COMMAND [OPTIONS]
     --challenge        Measure Check my solution in each challenge instead
     --incident         Measure the hard incidents instead
     --rehearsal        Measure how long the rehearsal of a lesson's step takes instead
+    --moments          Measure the time to show another moment, and the frames while moments play, instead
     --experiment       Measure how long each experiment takes to show a new result instead
     --compose          Measure the time from pasting a Compose file to its diagnosis instead
     --streams          Measure word count on 10,000 and 100,000 lines instead
@@ -99,6 +100,7 @@ const COMMANDS: [(&str, &[&str], bool); 16] = [
             "--console",
             "--experiment",
             "--rehearsal",
+            "--moments",
             "--incident",
             "--load",
             "--quick",
@@ -174,6 +176,7 @@ fn dispatch(args: &[String]) -> Result<()> {
         Some("bench-page") if has("--incident") => bench::page(profile(), "incident"),
         Some("bench-page") if has("--challenge") => bench::page(profile(), "challenge"),
         Some("bench-page") if has("--rehearsal") => bench::page(profile(), "rehearsal"),
+        Some("bench-page") if has("--moments") => bench::page(profile(), "moments"),
         Some("bench-page") if has("--experiment") => bench::page(profile(), "experiment"),
         Some("bench-page") if has("--compose") => bench::page(profile(), "compose"),
         Some("bench-page") if has("--streams") => bench::page(profile(), "streams"),

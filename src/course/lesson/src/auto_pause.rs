@@ -135,6 +135,11 @@ impl AutoPause {
         }
     }
 
+    /// Whether the open step has a question without an answer.
+    pub fn has_open_question(&self) -> bool {
+        self.questions.iter().any(|question| question.step == self.step)
+    }
+
     pub(crate) fn answer_all(&mut self) {
         self.questions.clear();
     }

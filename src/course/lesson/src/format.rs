@@ -252,6 +252,7 @@ impl LessonDefinition {
         lesson.revision = ottla_prose::Revision::parse(&text).map_err(LessonError::Missing)?;
         lesson.experiment = Experiment::parse(&text).map_err(LessonError::Missing)?;
         lesson.validate_structure()?;
+        lesson.validate_moments()?;
         lesson.validate_conditions()?;
         lesson.check_code()?;
         Ok(lesson)

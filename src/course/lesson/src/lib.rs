@@ -26,6 +26,7 @@ mod hints;
 mod information;
 mod lint;
 mod measure;
+mod moments;
 mod page_learner;
 mod places;
 mod previous_files;

@@ -90,6 +90,9 @@ pub struct StepStaging {
     /// What the step relies on. It is shown when the step can no longer be completed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub premise: Option<String>,
+    /// The names of the kinds of event that play as moments.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub moments: Vec<String>,
 }
 
 /// Further scenes. [`Show`](crate::Show) is exhaustive, so it cannot gain variants.

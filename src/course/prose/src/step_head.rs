@@ -22,6 +22,8 @@ struct Keys {
     edit: Option<String>,
     waiting: Option<String>,
     premise: Option<String>,
+    #[serde(default)]
+    moments: Vec<String>,
 }
 
 /// The values of `show` that select a [`Figure`], each with the nearest scene that [`Scene`] can hold.
@@ -53,6 +55,7 @@ pub(crate) fn parse(name: &str, text: &str, previous: StepStaging) -> Result<(St
         edit: keys.edit,
         waiting: keys.waiting,
         premise: keys.premise,
+        moments: keys.moments,
     };
     let Keys { later, scene, goals, hides, mend_everything, .. } = keys;
     Ok((StepHead { name: name.to_owned(), later, scene, goals, hides, mend_everything }, staging))

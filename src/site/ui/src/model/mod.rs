@@ -32,3 +32,4 @@ pub mod time;
 pub mod timeline;
 pub mod vocabulary;
 pub mod what_if;
+pub mod wire;

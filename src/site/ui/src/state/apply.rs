@@ -36,6 +36,7 @@ impl State {
         let mut effects: Vec<Effect> = self.leave_editor(&action).into_iter().collect();
         effects.extend(self.submit_before(&action));
         self.note_input(&action);
+        self.note_moment_request(&action);
         effects.extend(self.reduce(action));
         effects.extend(self.continue_start(&effects));
         effects.extend(self.branch_on_input(&effects));
@@ -44,6 +45,7 @@ impl State {
         effects.extend(self.recheck_offers());
         self.update_marks();
         effects.extend(self.update_step_state());
+        effects.extend(self.watch_moments());
         effects
     }
 
@@ -485,6 +487,7 @@ impl State {
         self.snapshot.update(view);
         crate::text::set_node_roles(&self.snapshot);
         self.check_outcome();
+        self.follow_moments();
         if self.timeline.rewind.is_some() {
             return Vec::new();
         }

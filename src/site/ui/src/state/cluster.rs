@@ -72,6 +72,8 @@ pub struct ClusterSnapshot {
     pub version: Shared<String>,
     /// The real clients of `ottla serve` and related data; `None` except on its live page.
     pub live: Shared<Option<LiveDiagram>>,
+    /// The open step's moments and timers.
+    pub moments: Shared<Option<ottla_view::moments::MomentsView>>,
     /// Key colours and consumer letters.
     pub marks: Shared<Marks>,
 }
@@ -85,6 +87,7 @@ impl ClusterSnapshot {
         self.changed.update(diagram.changed);
         self.version.update(diagram.version);
         self.live.update(diagram.live);
+        self.moments.update(diagram.moments);
         let view = diagram.lab;
         self.now_us = view.now_us;
         self.wall_ms = view.wall_ms;

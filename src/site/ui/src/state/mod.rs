@@ -13,6 +13,7 @@ mod fork;
 pub mod incident;
 pub mod layout;
 pub mod live;
+mod moments;
 pub mod new_cluster;
 pub mod notices;
 pub mod open_step;
@@ -188,6 +189,7 @@ pub struct State {
     pub staging: Shared<Staging>,
     /// The state of the open step that the engine does not track, such as the selected answer.
     pub step_state: open_step::StepState,
+    moments: moments::MomentsState,
     attempts: attempts::Attempts,
     /// Whether all steps are shown for reading.
     pub all_steps: bool,
@@ -292,6 +294,7 @@ impl State {
             steps: Shared::default(),
             staging: Shared::default(),
             step_state: open_step::StepState::default(),
+            moments: moments::MomentsState::default(),
             attempts: attempts::Attempts::default(),
             all_steps: false,
             is_experimenting: false,

@@ -4,7 +4,7 @@
 use super::{Effect, State, action::Action, apply::engine, timeline::TimelineAction};
 use crate::{
     model::steps::{Piece, Step},
-    protocol::{self, ClockRequest, StepResult},
+    protocol::{self, ClockRequest, MomentRequest, StepResult},
 };
 use ottla_prose::{Block, CommandHint};
 
@@ -62,7 +62,7 @@ pub struct StepState {
     /// The last task whose terminal was selected for the learner, and that terminal.
     selected_for: Option<(u32, Option<usize>)>,
     /// The end of the slice of time that is being skipped.
-    skip_until_us: Option<u64>,
+    pub(super) skip_until_us: Option<u64>,
 }
 
 impl StepState {
@@ -136,7 +136,7 @@ impl State {
         let (at_us, _) = self.timeline.user_inputs().next_back()?;
         let has_task = self.open_step()?.pieces.iter().any(Piece::is_task);
         let has_later_event = self.timeline.marks.last().is_some_and(|mark| mark.at_us > at_us + MIN_REPLAY_US);
-        (has_task && has_later_event && self.timeline.rewind.is_none()).then_some(at_us)
+        (has_task && has_later_event && !self.has_moments() && self.timeline.rewind.is_none()).then_some(at_us)
     }
 
     pub(super) fn step_action(&mut self, action: StepAction) -> Vec<Effect> {
@@ -145,7 +145,12 @@ impl State {
             StepAction::Submit => return self.submit_answer(),
             StepAction::ShowSolution(task) => self.step_state.solution = Some(task),
             StepAction::Experiment(is_open) => (self.is_experimenting, self.all_steps) = (is_open, false),
-            StepAction::Skip => self.step_state.skip_until_us = Some(0),
+            StepAction::Skip => {
+                self.step_state.skip_until_us = Some(0);
+                if self.is_at_moment() {
+                    return vec![engine(MomentRequest::SkipMoments)];
+                }
+            }
             StepAction::WatchAgain => {
                 let Some(at_us) = self.replayable_input_us() else { return Vec::new() };
                 let mut effects = self.timeline_action(TimelineAction::Seek(at_us.saturating_sub(MIN_REPLAY_US)));

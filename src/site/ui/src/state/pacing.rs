@@ -122,7 +122,7 @@ impl State {
 
     /// Slows time down for the first event after a task that is relevant to the open step.
     pub(super) fn slow_down_for(&mut self, lines: &[EventLine]) -> Vec<Effect> {
-        if self.timeline.rewind.is_some() || self.is_concealed {
+        if self.timeline.rewind.is_some() || self.is_concealed || self.has_moments() {
             return Vec::new();
         }
         let scene = self.steps.scene(self.step()).filter(|_| self.step() < self.steps.steps.len());

@@ -31,7 +31,7 @@ impl State {
         self.dialog.take_if(|dialog| *dialog == Dialog::Solution);
         (self.open_lane, self.test_run) = (None, None);
         self.close_files();
-        (self.timeline, self.what_if) = Default::default();
+        (self.timeline, self.what_if, self.moments) = Default::default();
         // Colours and letters are assigned to the keys and programs of one lab.
         self.snapshot.marks = Shared::default();
     }

@@ -52,7 +52,7 @@ impl State {
     /// incident may be in progress.
     pub fn shows_timeline(&self) -> bool {
         let is_wanted = self.layout.timeline || self.layout.timeline_expanded || self.layout.event_log;
-        (is_wanted && !self.is_incident_open()) || self.timeline.rewind.is_some()
+        (is_wanted && !self.is_incident_open()) || self.shows_history()
     }
 
     /// The terminals that have a tab: those that were used, the selected one and the one of the open task.

@@ -20,7 +20,7 @@ pub fn rewind_banner(state: &State, dispatch: &Callback<Action>) -> Html {
         return check_run_banner(state, play_button(state, dispatch), dispatch)
             .unwrap_or_else(|| test_run(state, seed, dispatch));
     }
-    let Some(rewind) = state.timeline.rewind else { return Html::default() };
+    let Some(rewind) = state.timeline.rewind.filter(|_| state.shows_history()) else { return Html::default() };
     let at_us = state.at_us();
     let is_playing = state.clock.is_running();
     let when = if rewind.undone && !is_playing { strings::UNDONE.to_owned() } else { time::ago(rewind.now_us, at_us) };

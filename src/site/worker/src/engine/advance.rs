@@ -13,7 +13,7 @@ const CATCH_UP_DECAY: u64 = 4;
 /// The longest jump that one request makes, in milliseconds of virtual time.
 const JUMP_LIMIT_MS: u64 = 600_000;
 /// The virtual time between two checks of goals and automatic pauses during a jump, in milliseconds.
-const JUMP_SLICE_MS: u64 = 1_000;
+pub(super) const JUMP_SLICE_MS: u64 = 1_000;
 
 impl Engine {
     /// Advances virtual time after `elapsed_us` of real time. Does nothing while the page is hidden.
@@ -26,6 +26,9 @@ impl Engine {
         }
         // Input typed during startup arrives immediately, so later input gets no compensation.
         self.startup_delay_us = self.startup_delay_us.saturating_sub(CATCH_UP_DECAY * elapsed_us);
+        if let Some(updates) = self.pace(elapsed_us) {
+            return updates;
+        }
         let before = self.lab.now();
         if let Some(until) = self.clock.target(before, elapsed_us).filter(|_| !self.idle.should_pause()) {
             self.advance_to(until);

@@ -6,7 +6,7 @@ use ottla_lab::{Lab, protocol::LabInput};
 use ottla_world::Time;
 
 /// The maximum real time that one tick catches up on, in microseconds.
-const MAX_TICK_US: u64 = 250_000;
+pub(super) const MAX_TICK_US: u64 = 250_000;
 /// The maximum number of events per tick.
 const MAX_EVENTS_PER_TICK: u32 = 30_000;
 /// The allowed speeds, in thousandths of real time: 0.1x to 10,000x, which is about as fast as a browser runs an idle

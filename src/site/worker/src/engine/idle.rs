@@ -27,8 +27,11 @@ impl Idle {
 
     /// Resets the idle time if the request is of a kind that only a user's action causes, unlike the page's polling.
     pub(super) fn watch(&mut self, request: &WorkerRequest) {
-        use WorkerRequest::{Attempt, Challenge, Clock, Editor, History, Input, Lesson};
-        if matches!(request, Input(_) | Clock(_) | Lesson(_) | Attempt(_) | History(_) | Editor(_) | Challenge(_)) {
+        use WorkerRequest::{Attempt, Challenge, Clock, Editor, History, Input, Lesson, Moment};
+        if matches!(
+            request,
+            Input(_) | Clock(_) | Lesson(_) | Attempt(_) | History(_) | Editor(_) | Challenge(_) | Moment(_)
+        ) {
             *self = Idle::default();
         }
     }

@@ -12,6 +12,7 @@ mod history;
 mod idle;
 mod journal;
 mod link;
+mod moments;
 mod open;
 mod playback;
 #[cfg(any(test, target_arch = "wasm32"))]
@@ -116,6 +117,7 @@ pub struct Engine {
     last_status: Option<(LessonStatus, StepVerdict, Leftovers)>,
     /// `None` until the host starts rehearsals, whose code is in the lazy chunk.
     rehearser: Option<Box<Rehearser>>,
+    pacer: moments::Pacer,
     /// The run's history and the other branches.
     history: History,
     /// The worker's memory size at the last check.

@@ -106,6 +106,7 @@ impl Engine {
             last_missed: Vec::new(),
             last_status: None,
             rehearser: None,
+            pacer: Default::default(),
             history: History::default(),
             memory_bytes: 0,
             screen: Screen::default(),

@@ -26,7 +26,14 @@ impl Engine {
         } else {
             self.sync_workspace();
         }
+        let mut updates = self.interrupt_moments(message);
+        updates.extend(self.dispatch(message));
+        updates
+    }
+
+    fn dispatch(&mut self, message: &WorkerRequest) -> Vec<WorkerUpdate> {
         match message {
+            WorkerRequest::Moment(request) => self.handle_moments(request),
             WorkerRequest::Input(request) => self.handle_input(request),
             WorkerRequest::Clock(request) => self.handle_clock(request),
             WorkerRequest::Lesson(_) if self.is_outdated() => Vec::new(),
@@ -152,6 +159,7 @@ impl Engine {
         if let (Some(rehearser), Some(session)) = (&mut self.rehearser, &self.session) {
             rehearser.record_input(&self.lab, session, input);
         }
+        self.expect_moments(input);
         self.auto_pause.record_input(input, self.lab.now());
         self.history.record_input(&self.lab, input);
         self.lab.apply(input);

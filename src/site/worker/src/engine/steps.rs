@@ -39,6 +39,9 @@ impl Engine {
 
     /// The verdict on the moment that is shown, if it has changed.
     pub(super) fn progress(&mut self) -> Vec<WorkerUpdate> {
+        if self.is_holding_moment() {
+            return self.progress_at_moment();
+        }
         let goals_before = self.session.as_ref().map(|session| session.done().len());
         let Some(status) = self.judge() else { return Vec::new() };
         // Completing a step reaches its goals.
@@ -52,6 +55,14 @@ impl Engine {
             updates.push(AttemptUpdate::Leftovers(leftovers).into());
         }
         updates
+    }
+
+    /// The sentences that are true at a moment. They come from a copy of the session, so the verdict does not change.
+    fn progress_at_moment(&mut self) -> Vec<WorkerUpdate> {
+        let Some(mut session) = self.session.clone() else { return Vec::new() };
+        self.last_status = None;
+        let status = session.status(&self.lab, false);
+        vec![AttemptUpdate::StepVerdict(self.step_verdict()).into(), LessonUpdate::Progress(Box::new(status)).into()]
     }
 
     fn judge(&mut self) -> Option<LessonStatus> {

@@ -11,6 +11,11 @@ use ottla_view::messages::{
 impl Engine {
     /// Collects the updates for the page: terminal text immediately, views and goals at intervals.
     pub(super) fn collect_updates(&mut self, elapsed_us: u64) -> Vec<WorkerUpdate> {
+        self.collect_updates_after(elapsed_us, elapsed_us)
+    }
+
+    /// Like [`Engine::collect_updates`], with one elapsed time for the view's interval and one for that of the goals.
+    pub(super) fn collect_updates_after(&mut self, view_elapsed_us: u64, elapsed_us: u64) -> Vec<WorkerUpdate> {
         let is_past = self.history.is_rewound();
         let lines = if is_past { Vec::new() } else { self.unsent_journal_lines() };
         let mut has_acted = !lines.is_empty();
@@ -45,20 +50,12 @@ impl Engine {
                 updates.push(ClusterUpdate::Events(events).into());
             }
         }
-        self.since_view_us = self.since_view_us.saturating_add(elapsed_us);
-        if self.since_view_us >= self.view_every_us() {
-            self.since_view_us = 0;
-            let view = self.diagram(&self.lab, self.session.as_ref());
-            if view != self.last_view {
-                self.screen.record_leaders(&view);
-                self.history.record_losses(&view);
-                self.last_view = view.clone();
-                updates.push(DiagramUpdate::Shown(Box::new(view)).into());
-                updates.extend(self.compared_view());
-            }
-            updates.extend(self.dashboard_update());
-        }
+        updates.extend(self.view_updates(view_elapsed_us));
         updates.extend(self.history.take_timeline_update());
+        if self.is_holding_moment() {
+            updates.extend(self.progress());
+            return updates;
+        }
         self.since_goals_us = self.since_goals_us.saturating_add(elapsed_us);
         if self.since_goals_us >= GOALS_EVERY_US {
             self.since_goals_us = 0;
@@ -78,6 +75,27 @@ impl Engine {
             }
             updates.push(self.clock_message());
         }
+        updates
+    }
+
+    /// The view, if its interval has passed and it has changed.
+    pub(super) fn view_updates(&mut self, elapsed_us: u64) -> Vec<WorkerUpdate> {
+        let mut updates = Vec::new();
+        self.since_view_us = self.since_view_us.saturating_add(elapsed_us);
+        if self.since_view_us < self.view_every_us() {
+            return updates;
+        }
+        self.since_view_us = 0;
+        let mut view = self.diagram(&self.lab, self.session.as_ref());
+        view.moments = self.moments_view(&view.actors);
+        if view != self.last_view {
+            self.screen.record_leaders(&view);
+            self.history.record_losses(&view);
+            self.last_view = view.clone();
+            updates.push(DiagramUpdate::Shown(Box::new(view)).into());
+            updates.extend(self.compared_view());
+        }
+        updates.extend(self.dashboard_update());
         updates
     }
 

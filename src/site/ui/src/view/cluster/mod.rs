@@ -115,11 +115,12 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     if !shows_diagram || props.snapshot.is_empty() {
         return html! { <div class="cluster" tabindex="0" role="group" aria-label={strings::VIEW}>{ content(props) }</div> };
     }
+    let is_at_moment = props.snapshot.moments.iter().any(|moments| moments.current.is_some());
     html! {
         <div class="stage-and-details">
             <Stage snapshot={props.snapshot.clone()} events={props.events.clone()} scene={props.scene.clone()} hidden={props.hidden.clone()} mentioned={props.mentioned.clone()} offers_heal_all={props.offers_heal_all} open_lane={props.open_lane.clone()}
                 is_concealed={props.is_concealed} hides_solution={props.hides_solution} step_staging={props.step_staging.clone()}
-                staging={props.staging.clone()} animates={props.clock.is_running() && props.clock.speed <= REAL_TIME} />
+                staging={props.staging.clone()} animates={!is_at_moment && props.clock.is_running() && props.clock.speed <= REAL_TIME} />
             if let Some(subject) = props.inspected.as_ref().filter(|_| !props.is_concealed) { <Details snapshot={props.snapshot.clone()} subject={subject.clone()} internal={props.internal} /> }
         </div>
     }

@@ -1,6 +1,7 @@
 //! The screen of a lesson and of the sandbox: the step on the left, and the diagram above the terminals on the right.
 
 mod faults;
+mod moments;
 mod toolbar;
 
 pub use self::toolbar::diagram_tools;
@@ -30,7 +31,7 @@ pub fn screen(state: &State, dispatch: &Callback<Action>) -> Html {
     let class = classes!(
         "screen",
         state.is_concealed.then_some("is-concealed"),
-        state.timeline.rewind.is_some().then_some("is-past"),
+        state.shows_history().then_some("is-past"),
         state.open_experiment().map(|_| "is-experiment"),
         state.has_tall_terminals().then_some("has-tall-terminals"),
         state.fits_output().then_some("fits-output"),
@@ -70,6 +71,7 @@ fn lab(state: &State, dispatch: &Callback<Action>) -> Html {
                     <h2 class="sr">{ text::pane(Pane::Cluster) }</h2>
                     { toolbar::toolbar(state, dispatch) }
                     { cluster(state, dispatch) }
+                    if state.has_moments() { { moments::strip(state, dispatch) } }
                 </section>
             }
             { separator_bar(Separator::Terminals, layout.percent(Separator::Terminals), dispatch) }

@@ -192,6 +192,7 @@ pub fn card(cx: &SceneContext<'_>, actor_view: ActorView<'_>, topic: &str, cards
                 <span class="actor-line">{ inactive_label(actor_view, has_run) }</span>
             } else if is_producer {
                 { sent_summary(cx, actor_view, is_waiting) }{ for client.map(|client| rejection(cx, client)) }
+                { super::timers::of_client(cx, pid) }
                 { for cx.rejected_producers(topic).filter(|ended| Some(ended.pid) == pid).map(|ended| last_rejection(cx, ended)) }
             } else if let Some(to) = output_topic(cx, topic) {
                 <span class="actor-line">{ with_names(&crate::text::units::capitalized(&msg!(diagram_processor, from = topic, to)), &[topic, to]) }</span>

@@ -42,6 +42,8 @@ pub struct SceneContext<'a> {
     pub is_overview: bool,
     /// The expanded partition in a large topic.
     pub open_lane: Option<&'a str>,
+    /// Whether the scene leaves room for requests and responses. All steps of a lesson with moments do, so that nothing moves.
+    pub has_room_for_messages: bool,
 }
 
 impl<'a> SceneContext<'a> {

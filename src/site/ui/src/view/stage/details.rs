@@ -50,6 +50,7 @@ pub fn Details(props: &DetailsProps) -> Html {
         hides_solution: false,
         is_overview: false,
         open_lane: None,
+        has_room_for_messages: false,
     };
     let program =
         |pid: u32| props.snapshot.clients.iter().find(|card| card.pid == pid).map(|card| super::kit::client_name(card));

@@ -409,6 +409,7 @@ pub fn draw(cx: &SceneContext<'_>) -> Html {
     html! {
         <div class={classes!("parts", is_large.then_some("is-large"), is_side_by_side.then_some("side-by-side"))}>
             { for topics.into_iter().map(|topic| topic_with_clients(cx, topic, "show-lanes", lanes(topic))) }{ goal }
+            { super::timers::servers(cx) }
         </div>
     }
 }

@@ -20,6 +20,7 @@ mod lanes;
 mod latest;
 mod lazy;
 mod legend;
+mod messages;
 mod metrics;
 mod networks;
 mod pipeline;
@@ -33,6 +34,7 @@ mod replicas;
 mod sequence;
 mod status_bar;
 mod tiles;
+mod timers;
 mod zookeeper;
 
 use self::{arrows::Arrows, context::SceneContext, status_bar::StatusBar};
@@ -118,11 +120,12 @@ pub fn Stage(props: &StageProps) -> Html {
         hides_solution: props.hides_solution,
         is_overview: props.scene.is_none() || is_live,
         open_lane: props.open_lane.as_deref(),
+        has_room_for_messages: props.staging.steps.iter().any(|step| !step.moments.is_empty()),
     };
     let bundle = lazy::bundle(&cx).filter(|_| !props.is_concealed && !is_live);
     let mount = lazy::use_mount(bundle, root.clone(), dispatch.clone());
     html! {
-        <div class={classes!("stage", cx.is_staged().then_some("is-staged"))} id={(!props.is_comparison).then_some(DIAGRAM_ID)} ref={root} tabindex="0" role="group" aria-label={msg!(diagram_label)}>
+        <div class={classes!("stage", cx.is_staged().then_some("is-staged"), cx.has_room_for_messages.then_some("has-messages"))} id={(!props.is_comparison).then_some(DIAGRAM_ID)} ref={root} tabindex="0" role="group" aria-label={msg!(diagram_label)}>
             if props.is_concealed {
                 { incident::draw(&cx) }
             } else {
@@ -137,6 +140,7 @@ pub fn Stage(props: &StageProps) -> Html {
                 { metrics::draw(&cx) }
                 { legend::legend(is_live) }
                 <Arrows {render} />
+                { messages::overlay(&cx, render) }
                 <animation::Animation snapshot={props.snapshot.clone()} is_enabled={props.animates} />
                 <span class="eye stage-eye">{ Html::from(Glyph::Eye) }</span>
             }

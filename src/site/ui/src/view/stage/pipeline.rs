@@ -227,7 +227,7 @@ pub fn external_effects(cx: &SceneContext<'_>) -> Html {
             <div class="part chain" key={topic.name.clone()}>
                 { producers(cx, &topic.name, |client| !is_consumer(client)) }
                 { lanes_of(cx, topic) }
-                <div class="side">{ for consumer_actors(cx, &topic.name) }{ for programs.map(|client| processor_card(cx, client, with_names(&flow(&topic.name), &[&topic.name]))) }</div>
+                <div class="side">{ for consumer_actors(cx, &topic.name) }{ for programs.map(|client| processor_card(cx, client, with_names(&flow(&topic.name), &[&topic.name]))) }{ super::timers::servers(cx) }</div>
                 { for ledger }
             </div>
         }

@@ -33,6 +33,10 @@ const END_LABEL_WIDTH: f64 = 100.0;
 
 /// The minimum column width in a simplified lesson diagram (see `SceneContext::is_staged`), in CSS pixels.
 const STAGED_COLUMN: f64 = 104.0;
+const COLUMN_BESIDE_MESSAGES: f64 = 80.0;
+/// The width that `moments.css` leaves for messages and servers beside one topic, and beside each of several, in CSS pixels.
+const MESSAGES_WIDTH: f64 = 340.0;
+const MESSAGES_WIDTH_SIDE_BY_SIDE: f64 = 80.0;
 
 /// The extra width of a row's label that names the broker and explains its role, as in `replicas.css`.
 const EXPLANATION_WIDTH: f64 = 84.0;
@@ -109,6 +113,7 @@ impl<'a> Replicas<'a> {
     /// The offsets that fit into `room`, with the widths of their columns.
     fn columns(&self, room: f64, char_width: f64) -> Vec<(i64, f64)> {
         let min = match (self.cx.is_staged() && !self.cx.is_narrow, self.cx.shows_mark(Mark::Epochs)) {
+            (true, _) if self.cx.has_room_for_messages => COLUMN_BESIDE_MESSAGES,
             (true, _) => STAGED_COLUMN,
             (false, true) => 76.0,
             (false, false) => 42.0,
@@ -363,13 +368,17 @@ pub fn replicas(cx: &SceneContext<'_>, topic: &TopicRow, row: &PartitionRow, is_
 pub fn draw(cx: &SceneContext<'_>) -> Html {
     let topics = cx.topics();
     let is_side_by_side = topics.len() > 1;
-    let topic_cx = if is_side_by_side { cx.side_by_side(topics.len()) } else { *cx };
+    let mut topic_cx = if is_side_by_side { cx.side_by_side(topics.len()) } else { *cx };
+    if cx.has_room_for_messages && !cx.is_narrow {
+        topic_cx.width -= if is_side_by_side { MESSAGES_WIDTH_SIDE_BY_SIDE } else { MESSAGES_WIDTH };
+    }
     let body = |topic: &TopicRow| {
         topic.partitions.iter().map(|row| replicas(&topic_cx, topic, row, !is_side_by_side)).collect()
     };
     html! {
-        <div class={classes!("parts", if is_side_by_side { "side-by-side" } else { "is-wide" })}>
+        <div class={classes!("parts", "of-replicas", if is_side_by_side { "side-by-side" } else { "is-wide" })}>
             { for topics.into_iter().map(|topic| topic_with_clients(cx, topic, "show-copies", body(topic))) }
+            { super::timers::servers(cx) }
         </div>
     }
 }

@@ -326,6 +326,7 @@ impl Engine {
     pub(super) fn branch_off_from(&mut self, newest: Snapshot) {
         let (checkpoints, timeline) = (self.history.checkpoints.clone(), self.history.timeline.clone());
         self.history.branches.add(newest, checkpoints, timeline);
+        self.pacer.forget_run();
         self.history.checkpoints.retain_history_of(&self.lab);
         self.history.timeline.truncate(self.lab.now(), self.lab.entries());
         self.force_full_save();
@@ -348,6 +349,7 @@ impl Engine {
         let Some(other) = self.history.branches.take(run) else { return Vec::new() };
         let compared = self.leave_what_if();
         drop(self.return_to_present());
+        self.pacer.forget_run();
         let previous = self.show(other.newest);
         let checkpoints = std::mem::replace(&mut self.history.checkpoints, other.checkpoints);
         let timeline = std::mem::replace(&mut self.history.timeline, other.timeline);

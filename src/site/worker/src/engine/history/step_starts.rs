@@ -77,6 +77,13 @@ impl Engine {
         true
     }
 
+    /// The journal index of the learner's last input in the open step.
+    pub(in crate::engine) fn last_input_of_step(&self) -> Option<usize> {
+        let start = self.history.checkpoints.step_starts.last()?.0.position?;
+        let last = self.newest().entries().iter().rposition(|entry| super::is_user_input(&entry.input))?;
+        (last >= start.entries).then_some(last)
+    }
+
     /// Whether the journal up to the start of `step`, or of the open step, is lost. Then only the whole lesson can be restarted.
     pub fn is_step_start_lost(&self, step: Option<u32>) -> bool {
         let starts = &self.history.checkpoints.step_starts;

@@ -87,6 +87,14 @@ fn dock_content(state: &State, dispatch: &Callback<Action>) -> Option<DockConten
             !state.steps.steps.is_empty() || (!state.goals.is_empty() && state.goals.iter().all(|goal| goal.done));
         return is_finished.then(|| finished::next_lesson(lesson, state.displayed_progress()))?;
     };
+    if state.is_at_moment() {
+        let body = match phase {
+            // The attempt may be refused, so its blank must keep the learner's answer.
+            StepPhase::Task(piece @ Piece { block: Block::Find { .. }, .. }) => task::task(state, piece, dispatch).body,
+            _ => instruction(msg!(moments_watch).into()),
+        };
+        return Some(DockContent::new(body, skip(dispatch)));
+    }
     let mut content = match phase {
         StepPhase::Question(piece) => question(state, step, piece, dispatch),
         StepPhase::Done => done(state, dispatch),

@@ -1,0 +1,20 @@
+# The strip below the diagram, which shows an event as a few moments, and the timers in the diagram.
+
+moments-label = Moments
+moments-watch = Watch the diagram.
+moments-over = Choose a moment to see it again.
+moments-previous = Previous moment
+moments-next = Next moment
+moments-replay = Replay the moments
+moments-number = Moment { $number } of { $count }
+moments-time = Virtual time since the first moment
+moments-ms = { $time } ms
+moments-seconds = { $time } s
+moments-lost = lost
+
+timers-controller = Controller
+timers-coordinator = Group coordinator
+timers-leader = Leader, broker { $id }
+timers-left = { $seconds } s left
+timers-expired = Expired
+timers-idle = No timer

@@ -1,0 +1,50 @@
+//! Checks the `moments` of a lesson's steps.
+
+use crate::{LessonDefinition, LessonError};
+use ottla_prose::Show;
+use ottla_view::moments::MomentKind;
+
+impl LessonDefinition {
+    pub(crate) fn validate_moments(&self) -> Result<(), LessonError> {
+        let mut show = Show::Lanes;
+        for (head, staging) in self.steps().zip(&self.staging.steps) {
+            let refuse = |problem: String| Err(LessonError::Missing(format!(":::step {}: {problem}", head.name)));
+            show = head.scene.as_ref().map_or(show, |scene| scene.show);
+            let draws_messages = staging.figure.is_none() && matches!(show, Show::Lanes | Show::Copies | Show::Outside);
+            for name in &staging.moments {
+                let Some(kind) = MomentKind::from_name(name) else {
+                    let known = Vec::from_iter(MomentKind::NAMES.iter().map(|(name, _)| *name)).join(", ");
+                    return refuse(format!("`moments` has the unknown kind {name:?}. The kinds are: {known}"));
+                };
+                let (is_drawn, scenes) = match kind {
+                    MomentKind::Replication | MomentKind::FollowerLag | MomentKind::Heartbeats | MomentKind::Isr => {
+                        (show == Show::Copies, "`replicas`")
+                    }
+                    MomentKind::Processing => (show == Show::Outside, "`external`"),
+                    _ => (draws_messages, "`lanes`, `replicas` or `external`"),
+                };
+                if !is_drawn {
+                    return refuse(format!("moments of the kind {name:?} need the scene {scenes}"));
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_kind_must_exist_and_fit_its_scene() {
+        let text = include_str!("../../../../lessons/isr.md");
+        let error = |kind: &str| {
+            let text = text.replace("moments = [", &format!("moments = [{kind:?}, "));
+            LessonDefinition::parse(&text).err().map(|error| error.to_string()).unwrap_or_default()
+        };
+        assert_eq!(error("fetch"), "");
+        assert!(error("heartbeat").contains("unknown kind \"heartbeat\". The kinds are: produce, "));
+        assert!(error("processing").contains("need the scene `external`"));
+    }
+}

@@ -1,0 +1,187 @@
+//! Plays the events that follow an input as moments, at a speed that a learner can follow.
+//!
+//! The moments are found ahead of time on a copy of the lab (`plan`). The live lab then runs up to each of them and waits there
+//! (`play`), so the terminal and the verdict are never ahead of the diagram. Pacing adds nothing to the journal.
+
+mod plan;
+mod play;
+
+use super::{Engine, FORCE_UPDATE_US, history::is_user_input};
+use ottla_lab::moments::timer_cards;
+use ottla_view::{
+    ActorCard, LabInput,
+    messages::{ClockRequest, HistoryRequest, LessonRequest, MomentRequest, WorkerRequest, WorkerUpdate},
+    moments::{Endpoint, MomentFilter, MomentView, MomentsView},
+};
+use ottla_world::Pid;
+use play::{Phase, Position};
+
+/// The moments of the open step, and how far they have been played.
+#[derive(Debug, Default)]
+pub(super) struct Pacer {
+    /// Whether the lazy chunk has arrived, which has the code that finds moments.
+    is_enabled: bool,
+    filter: MomentFilter,
+    /// Whether moments start without playing automatically.
+    is_manual: bool,
+    moments: Vec<MomentView>,
+    /// The journal entries from which `moments` were found. A further entry can change those that are still to come.
+    planned: std::ops::Range<usize>,
+    due: Option<DuePlan>,
+    /// `None` while time runs as usual.
+    position: Option<Position>,
+    /// Whether the learner has stopped at a moment.
+    is_stopped: bool,
+}
+
+/// An input whose moments the next tick looks for, so that its echo does not wait for the search.
+#[derive(Clone, Copy, Debug)]
+struct DuePlan {
+    entry: usize,
+    plays: bool,
+}
+
+impl Pacer {
+    /// Forgets the moments, because another run replaces theirs.
+    pub(super) fn forget_run(&mut self) {
+        (self.moments, self.due, self.position) = Default::default();
+    }
+
+    fn is_active(&self) -> bool {
+        self.is_enabled && !self.filter.kinds.is_empty()
+    }
+
+    /// Lets time run as usual. The moments can still be visited once they have passed.
+    fn release(&mut self) {
+        self.position = None;
+        self.due.iter_mut().for_each(|due| due.plays = false);
+    }
+
+    fn current(&self) -> Option<(Position, &MomentView)> {
+        self.position.and_then(|position| Some((position, self.moments.get(position.index)?)))
+    }
+}
+
+impl Engine {
+    /// Whether the open step has moments, and they have not been enabled.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn awaits_moments(&self) -> bool {
+        !self.pacer.is_enabled && !self.pacer.filter.kinds.is_empty()
+    }
+
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn enable_moments(&mut self) {
+        self.pacer.is_enabled = true;
+    }
+
+    pub(super) fn handle_moments(&mut self, request: &MomentRequest) -> Vec<WorkerUpdate> {
+        let (position, count) = (self.pacer.position, self.moment_count());
+        let mut updates = match (request, position) {
+            (MomentRequest::WatchMoments { filter, is_manual }, _) => {
+                self.pacer.forget_run();
+                (self.pacer.filter, self.pacer.is_manual) = (filter.clone(), *is_manual);
+                // After a reload, the step may already have its moments.
+                self.pacer.due = self.last_input_of_step().map(|entry| DuePlan { entry, plays: false });
+                Vec::new()
+            }
+            _ if count == 0 || self.history.is_compared() => return Vec::new(),
+            (MomentRequest::ShowMoment(index), _) => self.stop_at((*index as usize).min(count - 1)),
+            (MomentRequest::PreviousMoment, _) => self.stop_at(position.map_or(count, |at| at.index).saturating_sub(1)),
+            (MomentRequest::NextMoment, Some(at)) if at.next_index() < count => self.stop_at(at.next_index()),
+            (MomentRequest::NextMoment | MomentRequest::SkipMoments, Some(_)) => self.finish_moments(),
+            (MomentRequest::ReplayMoments, _) if self.pacer.is_manual => self.stop_at(0),
+            (MomentRequest::ReplayMoments, _) => self.replay_moments(),
+            _ => return Vec::new(),
+        };
+        updates.extend(self.collect_updates_after(FORCE_UPDATE_US, 0));
+        updates
+    }
+
+    /// Ends pacing before a request that moves time in another way.
+    pub(super) fn interrupt_moments(&mut self, request: &WorkerRequest) -> Vec<WorkerUpdate> {
+        match request {
+            WorkerRequest::Clock(ClockRequest::Play) => self.pacer.is_stopped = false,
+            WorkerRequest::Clock(ClockRequest::Speed(_) | ClockRequest::Step { .. } | ClockRequest::Advance { .. })
+            | WorkerRequest::Lesson(LessonRequest::Begin { .. }) => {
+                let was_pacing = self.pacer.position.is_some();
+                self.pacer.release();
+                if was_pacing {
+                    return self.return_to_present();
+                }
+            }
+            WorkerRequest::History(HistoryRequest::Share { .. } | HistoryRequest::Drop { .. }) => {}
+            WorkerRequest::History(_) => self.pacer.release(),
+            _ => {}
+        }
+        Vec::new()
+    }
+
+    /// Notes an input that is about to be applied. A learner who types during the moments does not want to wait for them.
+    pub(super) fn expect_moments(&mut self, input: &LabInput) {
+        if self.pacer.filter.kinds.is_empty() || !is_user_input(input) {
+            return;
+        }
+        let is_done = self.session.as_ref().is_some_and(|session| session.verdict().phase.is_done());
+        let pacer = &mut self.pacer;
+        let entry = match pacer.position.take().map(Position::next_index) {
+            Some(0) => pacer.planned.start,
+            Some(next) if next < pacer.moments.len() => return,
+            _ if is_done => return,
+            _ => pacer.due.filter(|due| due.plays).map_or(self.lab.entries().len(), |due| due.entry),
+        };
+        pacer.due = Some(DuePlan { entry, plays: true });
+    }
+
+    /// Whether the live lab waits at a moment. It is not judged there: a state that lasts for microseconds would count as
+    /// a result that an unpaced run never shows.
+    pub(super) fn is_holding_moment(&self) -> bool {
+        let now_us = self.lab.now().as_micros();
+        !self.history.is_rewound() && self.pacer.current().is_some_and(|(_, moment)| now_us >= moment.before_us)
+    }
+
+    /// The number of moments that the learner can visit.
+    fn moment_count(&self) -> usize {
+        let until_us = if self.pacer.position.is_some() { u64::MAX } else { self.newest().now().as_micros() };
+        self.pacer.moments.partition_point(|moment| moment.at_us <= until_us)
+    }
+
+    fn actor_name(&self, cards: &[ActorCard], pid: Pid) -> Option<String> {
+        let index = cards.iter().position(|card| card.pids.contains(&pid.0))?;
+        Some(self.session.as_ref()?.definition().staging.actors.get(index)?.name.clone())
+    }
+
+    /// What the diagram and its caption show. Timers would answer an open prediction, so they wait for it.
+    pub(super) fn moments_view(&self, actors: &[ActorCard]) -> Option<MomentsView> {
+        if !self.pacer.is_active() || self.lab.is_concealed() {
+            return None;
+        }
+        let mut view = MomentsView::default();
+        view.count = self.moment_count() as u32;
+        view.cards = timer_cards(&self.lab, &self.pacer.filter, &|pid| self.actor_name(actors, pid));
+        let Some((position, moment)) = self.pacer.current() else {
+            if self.auto_pause.has_open_question() {
+                view.cards.iter_mut().for_each(|card| (card.setting, card.timers) = Default::default());
+            }
+            return Some(view);
+        };
+        view.current = Some(position.index as u32);
+        let shown_us = if let Phase::Wait { .. } = position.phase {
+            view.caption = moment.wait.clone().unwrap_or_default();
+            self.lab.now().as_micros()
+        } else {
+            (view.caption, view.messages) = (moment.caption.clone(), moment.messages.clone());
+            moment.at_us
+        };
+        view.elapsed_us = shown_us.saturating_sub(self.pacer.moments[0].at_us);
+        if let (Some((owner, timer)), Phase::Read) = (&moment.expired, position.phase)
+            && let Some(card) = view.cards.iter_mut().find(|card| card.owner == *owner)
+        {
+            card.timers.retain(|_| *owner == Endpoint::Coordinator);
+            card.timers.insert(0, timer.clone());
+        }
+        Some(view)
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,51 @@
+//! Finds the moments that follow an input, on a copy of the lab.
+
+use super::{Engine, play::Position};
+use ottla_lab::moments::MomentFinder;
+use ottla_view::moments::MomentView;
+
+/// How long after an input its moments can be, in milliseconds of virtual time. This covers a broker's session, and the
+/// timeouts that lessons choose.
+const HORIZON_MS: u64 = 20_000;
+
+impl Engine {
+    /// Finds the moments of a new input, or corrects those that further inputs may have changed.
+    pub(super) fn plan_moments(&mut self) {
+        let (now_us, entries) = (self.lab.now().as_micros(), self.lab.entries().len());
+        if let Some(due) = self.pacer.due.take().filter(|_| !self.auto_pause.has_open_question())
+            && let Some(moments) = self.find_moments(due.entry).filter(|moments| !moments.is_empty())
+        {
+            let plays = due.plays && self.clock.is_playing() && !self.clock.is_fast();
+            let first = moments.iter().position(|moment| moment.at_us >= now_us).filter(|_| plays);
+            self.pacer.position = first.map(|index| Position::waiting(index, now_us));
+            self.pacer.is_stopped = self.pacer.is_manual;
+            (self.pacer.moments, self.pacer.planned) = (moments, due.entry..entries);
+        }
+        let Some(unplanned) = self.lab.entries().get(self.pacer.planned.end) else { return };
+        if self.pacer.moments.last().is_some_and(|last| last.at_us > unplanned.at.as_micros()) {
+            self.pacer.moments = self.find_moments(self.pacer.planned.start).unwrap_or_default();
+            if self.pacer.current().is_none_or(|(_, moment)| moment.at_us < now_us) {
+                self.pacer.release();
+            }
+        }
+        self.pacer.planned.end = entries;
+    }
+
+    /// Replays the run from a journal entry, and continues past its present until the lesson would pause time.
+    fn find_moments(&mut self, entry: usize) -> Option<Vec<MomentView>> {
+        let start = self.lab.entries().get(entry)?.at;
+        let mut lab = self.lesson_snapshot_at(start, entry)?.lab;
+        let mut finder = MomentFinder::new(&lab, self.pacer.filter.clone());
+        let horizon = start.plus_millis(HORIZON_MS);
+        for entry in self.lab.entries()[entry..].iter().take_while(|entry| entry.at <= horizon) {
+            if finder.run_until(&mut lab, entry.at) {
+                finder.apply(&mut lab, &entry.input);
+            }
+        }
+        if finder.run_until(&mut lab, self.lab.now().min(horizon)) && lab.now() < horizon {
+            self.auto_pause.clone().advance(&mut lab, horizon, |lab, until| _ = finder.run_until(lab, until));
+        }
+        let actors = self.session.as_ref().map(|session| session.actors(&lab)).unwrap_or_default();
+        Some(finder.finish(&|pid| self.actor_name(&actors, pid)))
+    }
+}

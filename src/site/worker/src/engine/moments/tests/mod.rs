@@ -1,0 +1,157 @@
+//! Plays lessons with moments in the engine that the page uses.
+
+mod page;
+
+use super::*;
+use ottla_view::moments::{MessageKind, Timer};
+use page::{Page, Style};
+
+/// The moments of each input of a lesson that has any.
+fn played(text: &str) -> Vec<Vec<ottla_view::DiagramView>> {
+    Page::play(text, Style::Paced).moments
+}
+
+fn lesson(id: &str) -> String {
+    std::fs::read_to_string(format!("{}/../../../lessons/{id}.md", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+fn moment(view: &ottla_view::DiagramView) -> &MomentsView {
+    view.moments.as_ref().unwrap()
+}
+
+fn timers(view: &ottla_view::DiagramView) -> impl Iterator<Item = &Timer> {
+    moment(view).cards.iter().flat_map(|card| &card.timers)
+}
+
+#[test]
+fn paced_skipped_and_rewound_runs_have_the_same_verdicts_and_hashes() {
+    let ids = ottla_lesson::course().iter().flat_map(|chapter| chapter.ids());
+    let lessons = Vec::from_iter(ids.map(|id| (id, lesson(id))).filter(|(_, text)| text.contains("\nmoments = ")));
+    assert!(lessons.len() >= 3);
+    for (id, text) in lessons {
+        let paced = Page::play(&text, Style::Paced);
+        for views in &paced.moments {
+            println!("{id}");
+            views.iter().map(moment).for_each(|it| println!("{:>10} {}", it.elapsed_us, it.caption));
+        }
+        let chosen = Vec::from_iter(paced.steps_that_choose_moments());
+        assert_eq!(Vec::from_iter(paced.steps_with_moments.iter().copied()), chosen, "{id}");
+        for style in [Style::Unpaced, Style::Skipped, Style::Rewound] {
+            assert_eq!(Page::play(&text, style).outcomes, paced.outcomes, "{id} {style:?}");
+        }
+    }
+}
+
+#[test]
+fn each_drawn_request_arrives_when_the_replicas_change() {
+    let all = played(&lesson("acks"));
+    let describe = |view: &ottla_view::DiagramView| {
+        let logs = view.brokers.iter().flat_map(|broker| &broker.replicas).filter(|log| log.topic == "payments");
+        let ends = Vec::from_iter(logs.clone().map(|log| log.log_end_offset));
+        let high_watermark = logs.clone().find(|log| log.is_leader).unwrap().high_watermark;
+        let end = |end| if let Endpoint::Broker(id) = end { id.to_string() } else { "client".to_owned() };
+        let messages = moment(view).messages.iter().map(|it| format!("{}>{} {}", end(it.from), end(it.to), it.label));
+        let messages = std::collections::BTreeSet::from_iter(messages);
+        format!("{} {ends:?} {high_watermark}", Vec::from_iter(messages).join(", "))
+    };
+    let payment = all.iter().find(|views| moment(&views[0]).caption.contains("`table four`")).unwrap();
+    let expected = [
+        "client>1 Produce [1, 0, 0] 0",
+        "1>2 Records, 1>3 Records [1, 1, 1] 0",
+        "2>1 Fetch offset 1, 3>1 Fetch offset 1 [1, 1, 1] 1",
+        "1>client Ack · offset 0 [1, 1, 1] 1",
+    ];
+    assert_eq!(Vec::from_iter(payment.iter().map(describe)), expected);
+}
+
+/// Asserts that the timer which was drawn before an expiry had this timeout, and returns how long after its deadline the
+/// engine acted, in microseconds.
+fn delay_after_deadline(all: &[Vec<ottla_view::DiagramView>], caption: &str, timeout_ms: u64) -> u64 {
+    let mut pairs = all.iter().flat_map(|views| views.windows(2));
+    let pair = pairs.find(|pair| moment(&pair[1]).caption.contains(caption)).expect(caption);
+    let timer = timers(&pair[0]).filter(|timer| timer.is_stalled).last().expect(caption);
+    assert_eq!(timer.timeout_ms, timeout_ms, "{caption}");
+    assert!(timers(&pair[1]).any(|expired| expired.deadline_us == timer.deadline_us), "{caption}");
+    pair[1].now_us - timer.deadline_us.unwrap()
+}
+
+#[test]
+fn drawn_deadlines_are_the_engines_after_a_change_of_timeouts() {
+    for (session_ms, lag_ms) in [(9_000, 10_000), (7_500, 12_000)] {
+        let settings = format!("\"{lag_ms}\", \"broker.session.timeout.ms\" = \"{session_ms}\" }}");
+        let all = played(&lesson("isr").replacen("\"10000\" }", &settings, 1));
+        assert_eq!(delay_after_deadline(&all, "session expires", session_ms), 0);
+        // The leader checks twice per timeout.
+        assert!(delay_after_deadline(&all, "behind for too long", lag_ms) < lag_ms * 501);
+    }
+    for timeout_ms in [12_000, 3_000] {
+        let mut page = Page::at_step(&lesson("idempotence"), 0);
+        page.watch(&["produce", "request_timeout"]);
+        page.engine.auto_pause = Default::default();
+        let producer = "kafka-console-producer.sh --bootstrap-server localhost:9092 --topic visitors";
+        page.run(0, &format!("{producer} --request-timeout-ms {timeout_ms}"));
+        page.run(0, "anna");
+        page.run(1, "fault link 1 clients one-way");
+        page.engine.session = None;
+        page.run(0, "ben");
+        assert_eq!(delay_after_deadline(&page.moments, "times out", timeout_ms), 0);
+        let mut messages = page.moments.last().unwrap().iter().flat_map(|view| &moment(view).messages);
+        assert!(messages.any(|message| message.kind == MessageKind::Lost && message.label == "Ack · offset 1"));
+    }
+    for timeout_ms in [6_000, 8_000] {
+        let mut page = Page::at_step(&lesson("at-least-once"), 0);
+        page.watch(&["group"]);
+        page.engine.auto_pause = Default::default();
+        page.run(
+            0,
+            &format!("order-processor --crash-at after-processing:1 --property session.timeout.ms={timeout_ms}"),
+        );
+        assert_eq!(delay_after_deadline(&page.moments, "session expires", timeout_ms), 0);
+    }
+}
+
+#[test]
+fn a_mistake_shows_its_own_consequence() {
+    let mut page = Page::at_step(&lesson("at-least-once"), 0);
+    page.run(0, "order-processor --commit before --crash-at after-processing:1");
+    let captions = Vec::from_iter(page.moments[0].iter().map(|view| moment(view).caption.as_str())).join("\n");
+    let places = ["**commits** offset 5", "**charges** order ", "**crashes**"].map(|words| captions.find(words));
+    assert!(places[0].is_some() && places.is_sorted(), "{captions}");
+}
+
+#[test]
+fn an_open_prediction_gets_no_moments_or_timers() {
+    let mut page = Page::at_step(&lesson("isr"), 3);
+    page.run(0, "coffee");
+    assert_eq!((moment(&page.view).count, timers(&page.view).count()), (0, 0));
+}
+
+#[test]
+fn typing_ends_the_pacing_and_keeps_the_moments() {
+    let mut page = Page::at_step(&lesson("at-least-once"), 0);
+    page.type_line(0, "order-processor --crash-at after-processing:3");
+    page.tick_until(|page| moment(&page.view).caption.contains("**fetches**"));
+    let count = moment(&page.view).count;
+    assert!(!page.output.contains("booked"), "{}", page.output);
+    page.type_line(1, "ls /");
+    page.tick();
+    page.tick();
+    assert!(page.output.contains("opt") && page.output.contains("booked"), "{}", page.output);
+    assert_eq!((moment(&page.view).current, moment(&page.view).count), (None, count));
+}
+
+#[test]
+fn pausing_keeps_the_moments_that_are_still_to_come() {
+    let mut page = Page::at_step(&lesson("acks"), 1);
+    page.run(1, "kafka-console-producer.sh --bootstrap-server localhost:9092 --topic payments");
+    page.type_line(1, "a **b** `c`");
+    page.tick_until(|page| moment(&page.view).current == Some(2));
+    page.send(ClockRequest::Pause);
+    page.engine.lab.apply(&LabInput::Sync);
+    (0..100).for_each(|_| page.tick());
+    assert_eq!((moment(&page.view).current, moment(&page.view).count), (Some(2), 4));
+    page.send(MomentRequest::ShowMoment(0));
+    assert!(moment(&page.view).caption.starts_with("Checkout sends a record to"));
+    page.send(LessonRequest::TryAgain);
+    assert_eq!((moment(&page.view).current, moment(&page.view).count), (None, 0));
+}

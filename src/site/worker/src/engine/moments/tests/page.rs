@@ -1,0 +1,192 @@
+//! A stand-in for the page, which follows a lesson's own commands.
+
+use super::*;
+use ottla_lesson::{Block, LessonDefinition};
+use ottla_view::{
+    DiagramView,
+    messages::{DiagramUpdate, InputRequest, TerminalUpdate},
+};
+use std::collections::BTreeSet;
+
+/// The real time of one tick, in microseconds.
+const TICK_US: u64 = 250_000;
+/// The virtual time from one input to the next, in milliseconds, unless the lesson pauses time sooner.
+const INPUT_EVERY_MS: u64 = 18_000;
+const INPUT_GRID_MS: u64 = 2_000;
+
+/// How the learner watches the moments.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Style {
+    Unpaced,
+    Paced,
+    Skipped,
+    Rewound,
+}
+
+pub(super) struct Page {
+    pub(super) engine: Engine,
+    lesson: LessonDefinition,
+    style: Style,
+    step: usize,
+    topics: Vec<String>,
+    pub(super) view: DiagramView,
+    pub(super) output: String,
+    /// For each input that had moments, the view at each of them.
+    pub(super) moments: Vec<Vec<DiagramView>>,
+    pub(super) steps_with_moments: BTreeSet<usize>,
+    /// The verdict and the hash after each task.
+    pub(super) outcomes: Vec<String>,
+}
+
+impl Page {
+    /// Plays a lesson up to the end of its last step with moments.
+    pub(super) fn play(text: &str, style: Style) -> Page {
+        let mut page = Page::open(text, style);
+        page.play_until(page.steps_that_choose_moments().last().unwrap() + 1);
+        page
+    }
+
+    pub(super) fn at_step(text: &str, step: usize) -> Page {
+        let mut page = Page::open(text, Style::Skipped);
+        page.play_until(step);
+        Page { style: Style::Paced, ..page }
+    }
+
+    fn open(text: &str, style: Style) -> Page {
+        let lesson = LessonDefinition::parse(text).unwrap();
+        let mut engine = Engine::open_lesson(Some(lesson.clone()), None, Default::default()).unwrap();
+        engine.first_messages();
+        if style != Style::Unpaced {
+            engine.enable_moments();
+        }
+        let (topics, view, output, moments, steps_with_moments, outcomes) = Default::default();
+        Page { engine, lesson, style, step: 0, topics, view, output, moments, steps_with_moments, outcomes }
+    }
+
+    pub(super) fn steps_that_choose_moments(&self) -> impl Iterator<Item = usize> {
+        let steps = self.lesson.staging.steps.iter().enumerate();
+        steps.filter(|(_, step)| !step.moments.is_empty()).map(|(index, _)| index)
+    }
+
+    fn play_until(&mut self, last_step: usize) {
+        let (mut steps, mut questions) = (0.., 0..);
+        for block in self.lesson.blocks.clone() {
+            match block {
+                Block::Step(head) => {
+                    self.step = steps.next().unwrap();
+                    assert!(self.step == 0 || self.engine.step_verdict().phase.is_done(), "before {}", head.name);
+                    self.topics = head.scene.map_or(self.topics.clone(), |scene| scene.topics);
+                    self.send(LessonRequest::Begin { step: self.step as u32 });
+                    self.watch(&self.lesson.staging.steps[self.step].moments.clone());
+                    if self.step == last_step {
+                        return;
+                    }
+                }
+                Block::Predict { .. } => {
+                    self.send(LessonRequest::Predict { question: questions.next().unwrap(), answer: String::new() });
+                }
+                Block::Run { terminal, command } | Block::Find { terminal, command, .. } => {
+                    if self.engine.lab.running().get(terminal as usize).is_some_and(Option::is_some) {
+                        self.send(InputRequest::Apply(LabInput::Interrupt { terminal }));
+                        self.send(ClockRequest::Advance { ms: 1_000 });
+                    }
+                    self.run(terminal, &command);
+                }
+                Block::Type { terminal, line } => self.run(terminal, &line),
+                _ => {}
+            }
+        }
+    }
+
+    pub(super) fn watch(&mut self, kinds: &[impl ToString]) {
+        let filter = MomentFilter::new(&Vec::from_iter(kinds.iter().map(ToString::to_string)), &self.topics);
+        self.send(MomentRequest::WatchMoments { filter, is_manual: false });
+    }
+
+    pub(super) fn type_line(&mut self, terminal: u32, text: &str) {
+        while self.engine.terminals <= terminal {
+            self.send(InputRequest::Apply(LabInput::OpenTerminal));
+        }
+        for line in text.lines() {
+            self.send(InputRequest::Apply(LabInput::Type { terminal, text: line.to_owned() }));
+        }
+    }
+
+    /// Types a line, watches its moments, and waits until the next input is due.
+    pub(super) fn run(&mut self, terminal: u32, text: &str) {
+        let start = self.engine.lab.now();
+        let until = start.plus_millis(INPUT_EVERY_MS);
+        self.type_line(terminal, text);
+        self.tick();
+        if self.engine.pacer.position.is_some() {
+            self.steps_with_moments.insert(self.step);
+            match self.style {
+                Style::Paced => self.watch_all(),
+                Style::Rewound => self.go_back_and_forth(),
+                _ => self.send(MomentRequest::SkipMoments),
+            }
+        }
+        self.send(ClockRequest::Advance { ms: until.millis_since(self.engine.lab.now()) as u32 });
+        // A `[[wait]]` is polled, so the time of its pause varies. Equal hashes need inputs at equal times.
+        let elapsed_ms = self.engine.lab.now().millis_since(start).next_multiple_of(INPUT_GRID_MS);
+        self.engine.lab.run_until(start.plus_millis(elapsed_ms));
+        let session = self.engine.session.as_ref();
+        let verdict = session.map(|session| (session.verdict().phase, session.done().clone()));
+        self.outcomes.push(format!("{verdict:?} {:?} {}", self.engine.lab.now(), self.engine.lab.state_hash()));
+    }
+
+    fn watch_all(&mut self) {
+        let mut views = Vec::new();
+        while let Some(position) = self.engine.pacer.position {
+            if position.phase == Phase::Read && position.index == views.len() {
+                views.push(self.view.clone());
+            }
+            self.tick();
+        }
+        self.moments.push(views);
+    }
+
+    fn go_back_and_forth(&mut self) {
+        self.send(MomentRequest::ShowMoment(0));
+        for _ in 1..moment(&self.view).count {
+            let shown = self.view.clone();
+            self.send(MomentRequest::NextMoment);
+            self.send(MomentRequest::PreviousMoment);
+            assert_eq!((&self.view.brokers, &self.view.moments), (&shown.brokers, &shown.moments));
+            self.send(MomentRequest::NextMoment);
+        }
+        self.send(MomentRequest::ReplayMoments);
+        self.tick_until(|page| page.engine.pacer.position.is_none());
+        assert!(!self.engine.history.is_rewound());
+    }
+
+    pub(super) fn send(&mut self, request: impl Into<WorkerRequest>) {
+        let updates = self.engine.respond(&request.into());
+        self.receive(updates);
+    }
+
+    pub(super) fn tick(&mut self) {
+        let updates = self.engine.advance_time(TICK_US);
+        self.receive(updates);
+    }
+
+    pub(super) fn tick_until(&mut self, is_reached: impl Fn(&Page) -> bool) {
+        let has_reached = (0..1_000).any(|_| {
+            self.tick();
+            is_reached(self)
+        });
+        assert!(has_reached);
+    }
+
+    fn receive(&mut self, updates: Vec<WorkerUpdate>) {
+        for update in updates {
+            match update {
+                WorkerUpdate::Diagram(DiagramUpdate::Shown(view)) => self.view = *view,
+                WorkerUpdate::Terminal(TerminalUpdate::Output(chunks)) => {
+                    self.output.extend(chunks.into_iter().map(|chunk| chunk.text));
+                }
+                _ => {}
+            }
+        }
+    }
+}

@@ -1,0 +1,69 @@
+// A step's events play as moments, which the learner can step through, replay and skip.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { dockButton } from './controls.mjs';
+import { applied } from './engine.mjs';
+import { produceDuringPause, showMoment } from './moments.mjs';
+import { open, settles, useSite, violations } from './site.mjs';
+import { saved } from './stored.mjs';
+import { sees, type } from './terminal.mjs';
+
+useSite();
+
+const LAPTOP = { viewport: { width: 1366, height: 650 } };
+const messages = (page) => page.locator('.stage .message').allTextContents();
+const caption = (page) => page.locator('.moment-caption[aria-live]').innerText();
+
+test('with reduced motion the moments are stills, and the result waits for the last one', async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/isr', reducedMotion: 'reduce', ...LAPTOP });
+  await produceDuringPause(page);
+  assert.equal(await page.locator('.message').first().evaluate((message) => message.getAnimations().length), 0);
+  // The heartbeats may come while the producer lingers, or after its request.
+  const first = await messages(page);
+  await page.getByRole('button', { name: 'Next moment' }).press('Enter');
+  await settles(page, async () => [...first, ...await messages(page)].sort(), ['Heartbeat', 'Heartbeat', 'Producecoffee']);
+  assert.match(await page.locator('.timer.is-stalled').innerText(), /s left\s+broker 3/);
+  await page.keyboard.press('ArrowRight');
+  await page.locator('.timer.is-expired').waitFor();
+  assert.match(await caption(page), /fences broker 3/);
+  assert.doesNotMatch(await page.locator('.step').innerText(), /no longer in the ISR|As you predicted/);
+  assert.deepEqual(await violations(page), []);
+
+  const waiting = page.locator('.sentence', { hasText: 'is waiting, because broker 3 is in the ISR' });
+  await waiting.waitFor();
+  await page.keyboard.press('ArrowRight');
+  await waiting.waitFor({ state: 'detached' });
+
+  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('ArrowLeft');
+  await page.locator('.timer.is-expired').waitFor({ state: 'detached' });
+  assert.equal(await page.locator('.past, .timeline').count(), 0);
+  await dockButton(page, 'Skip to the result').click();
+  await page.locator('.guess', { hasText: 'As you predicted' }).waitFor();
+
+  await saved(page, 'isr');
+  await page.reload();
+  await showMoment(page, 5);
+  await settles(page, () => messages(page), ['Ack · offset 1']);
+  await page.keyboard.press('Escape');
+  await dockButton(page, /^Next/).waitFor();
+  assert.deepEqual(errors, []);
+});
+
+test('moments play by themselves with the terminal, and typing does not wait for them', async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/at-least-once', ...LAPTOP });
+  await page.locator('[data-server="coordinator"]').waitFor();
+  await type(page, 1, 'order-processor --crash-at after-processing:3');
+  await page.locator('.moments[data-moment="2"]').waitFor();
+  await showMoment(page, 2);
+  await applied(page);
+  assert.doesNotMatch(await page.locator('.terminal.is-current').innerText(), /booked/);
+  await type(page, 2, 'sleep 0.1; echo $((6 * 7))-typed');
+  await sees(page, 2, /42-typed/);
+  await dockButton(page, /^Next/).waitFor();
+
+  await page.getByRole('button', { name: 'Replay the moments' }).click();
+  await page.locator('.message', { hasText: 'Charge' }).waitFor();
+  await dockButton(page, /^Next/).waitFor();
+  assert.deepEqual(errors, []);
+});
