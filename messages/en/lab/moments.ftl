@@ -112,7 +112,7 @@ moment-charged-some-again = { $client } charges orders { $orders }. { $count ->
 moment-committed = { $client } **commits** { $count ->
     [one] offset
    *[other] offsets
-} { $offsets }. After a crash, its group would resume there.
+} { $offsets } to its group coordinator.
 moment-resumed = { $count ->
     [0] The group has **no committed offset**, so `auto.offset.reset` decides where { $client } starts.
     [one] { $client } **resumes at the committed offset**, { $offsets }.

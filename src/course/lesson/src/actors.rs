@@ -171,6 +171,13 @@ fn add_sent(card: &mut ActorCard, newest: &Player<'_>, lab: &Lab) {
     let batches = partitions.flat_map(|(_, batches)| batches).filter(|batch| card.pids.contains(&batch.pid.0));
     card.records = batches.map(|batch| u64::from(batch.records)).sum();
     let acknowledged = lab.activity().record_history().written().iter().rfind(|record| record.pid == newest.pid);
+    // With several requests in flight, the latest acknowledgement can be for an earlier record.
+    let is_earlier = |value: &String| {
+        let sent = &newest.behavior.sent;
+        let position = sent.iter().rposition(|sent| sent.value.as_ref() == Some(value));
+        lab.activity().records_of(newest.pid) < sent.len() as u64 && position.is_some_and(|at| at + 1 < sent.len())
+    };
+    let acknowledged = acknowledged.filter(|record| !is_earlier(&record.value));
     card.last_sent = newest.behavior.sent.last().map(|sent| match acknowledged.filter(|record| record.at >= sent.at) {
         Some(record) => (record.value.clone(), true),
         None => (sent.value.clone().unwrap_or_default(), false),

@@ -155,3 +155,10 @@ fn pausing_keeps_the_moments_that_are_still_to_come() {
     page.send(LessonRequest::TryAgain);
     assert_eq!((moment(&page.view).current, moment(&page.view).count), (None, 0));
 }
+
+#[test]
+fn a_producers_card_keeps_its_last_record_while_an_earlier_one_is_acknowledged() {
+    let retries = played(&lesson("idempotence")).pop().unwrap();
+    let cards = Vec::from_iter(retries.iter().map(|view| view.actors[0].last_sent.clone().unwrap()));
+    assert_eq!(cards, [false, false, false, true].map(|is_acknowledged| ("carla".to_owned(), is_acknowledged)));
+}
