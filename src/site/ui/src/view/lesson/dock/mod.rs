@@ -87,14 +87,6 @@ fn dock_content(state: &State, dispatch: &Callback<Action>) -> Option<DockConten
             !state.steps.steps.is_empty() || (!state.goals.is_empty() && state.goals.iter().all(|goal| goal.done));
         return is_finished.then(|| finished::next_lesson(lesson, state.displayed_progress()))?;
     };
-    if state.is_at_moment() {
-        let body = match phase {
-            // The attempt may be refused, so its blank must keep the learner's answer.
-            StepPhase::Task(piece @ Piece { block: Block::Find { .. }, .. }) => task::task(state, piece, dispatch).body,
-            _ => instruction(msg!(moments_watch).into()),
-        };
-        return Some(DockContent::new(body, skip(dispatch)));
-    }
     let mut content = match phase {
         StepPhase::Question(piece) => question(state, step, piece, dispatch),
         StepPhase::Done => done(state, dispatch),
@@ -107,6 +99,12 @@ fn dock_content(state: &State, dispatch: &Callback<Action>) -> Option<DockConten
     recovery::offer(state, &mut content, dispatch);
     if matches!(phase, StepPhase::Task(_) | StepPhase::Waiting) {
         advice::add_secondary_buttons(state, step, &mut content, dispatch);
+    }
+    if state.is_at_moment() {
+        // The attempt may be refused, so its blank must keep the learner's answer.
+        let may_have_blank = matches!(phase, StepPhase::Task(Piece { block: Block::Find { .. }, .. }));
+        let body = if may_have_blank { content.body } else { instruction(msg!(moments_watch).into()) };
+        return Some(DockContent::new(body, skip(dispatch)));
     }
     Some(content)
 }
