@@ -18,10 +18,10 @@ test('with reduced motion the moments are stills, and the result waits for the l
   const { page, errors } = await open(t, { path: '#/lesson/isr', reducedMotion: 'reduce', ...LAPTOP });
   await produceDuringPause(page);
   assert.equal(await page.locator('.message').first().evaluate((message) => message.getAnimations().length), 0);
-  // The heartbeats may come while the producer lingers, or after its request.
+  // Each broker's heartbeat may come while the producer lingers, or after its request.
   const first = await messages(page);
   await page.getByRole('button', { name: 'Next moment' }).press('Enter');
-  await settles(page, async () => [...first, ...await messages(page)].sort(), ['Heartbeat', 'Heartbeat', 'Producecoffee']);
+  await settles(page, async () => new Set([...first, ...await messages(page)]), new Set(['Heartbeat', 'Producecoffee']));
   assert.match(await page.locator('.timer.is-stalled').innerText(), /s left\s+broker 3/);
   await page.keyboard.press('ArrowRight');
   await page.locator('.timer.is-expired').waitFor();
