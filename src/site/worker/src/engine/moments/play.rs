@@ -114,7 +114,7 @@ impl Engine {
         true
     }
 
-    /// Runs the lab forward, and judges it as often in virtual time as without pacing. Pacing ends if the lesson pauses time.
+    /// Runs the lab forward, and judges it at least once per second of virtual time. Pacing ends if the lesson pauses time.
     fn run_to(&mut self, until_us: u64, updates: &mut Vec<WorkerUpdate>) {
         let until = Time::from_micros(until_us);
         if self.history.present_time().is_some_and(|present| present <= until) {
