@@ -152,6 +152,11 @@ impl BrokerNode {
         self.running.as_ref().map(|running| running.groups.member_sessions(group)).unwrap_or_default()
     }
 
+    /// `log.cleaner.backoff.ms`, and when the log cleaner runs next. `None` if the broker has no compacted log.
+    pub fn cleaner_timer(&self) -> Option<(u64, Time)> {
+        self.running.as_ref()?.cleaner_timer()
+    }
+
     /// The coordinator epoch for a group ID, whether or not the group exists. `None` unless this broker has loaded the group's
     /// `__consumer_offsets` partition.
     pub fn coordinates(&self, group: &str) -> Option<i32> {

@@ -26,6 +26,10 @@ impl Broker {
         }
     }
 
+    pub(crate) fn cleaner_timer(&self) -> Option<(u64, Time)> {
+        Some((self.log_tasks.backoff_ms, self.log_tasks.next_cleaning?))
+    }
+
     /// Compacts the cleanable logs, with at most as many passes as there are logs.
     pub(super) fn clean_logs(&mut self, cx: &mut Context<'_>) {
         let wall_ms = cx.wall_ms();

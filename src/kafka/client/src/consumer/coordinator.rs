@@ -285,6 +285,12 @@ impl Consumer {
         self.reset_poll_deadline(now);
     }
 
+    /// `heartbeat.interval.ms`, and when the next heartbeat to a classic group is due. A joining member sends none.
+    pub fn heartbeat_timer(&self) -> (u64, Option<Time>) {
+        let due = self.coordinator.heartbeats_enabled().then_some(self.coordinator.heartbeat_at);
+        (self.config.heartbeat_interval_ms, due.filter(|at| *at < Time::MAX))
+    }
+
     /// Records that `max.poll.interval.ms` was exceeded. The client must report this, because the coordinator only sees the
     /// member leave.
     pub(super) fn record_poll_timeout(&self, cx: &mut Context<'_>) {
