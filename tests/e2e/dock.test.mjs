@@ -38,6 +38,8 @@ for (const [size] of looks(SIZES, 'laptop')) {
     // Glossary terms and the diagram's own elements are content, and the skip link is off screen.
     const controls = page.locator(':is(button, a[href], select):not(.step p *, .stage *)').filter({ visible: true, hasNotText: 'Skip to the' });
     assert.ok(await controls.count() <= 15, String(await controls.evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.innerText))));
+    await page.locator('.stage .broker-row').first().waitFor();
+    assert.ok(await controls.count() + await page.locator('.stage button:enabled:visible').count() <= 18, 'with those in the diagram');
     assert.doesNotMatch(await page.locator('main').innerText(), /Not met|ISR|acks|leader/i);
     await faultsMenu(page);
     await check('menus');
@@ -63,7 +65,7 @@ for (const [size] of looks(SIZES, 'laptop')) {
   test(`an actor keeps its chip with another tool, and advice follows only an attempt (${size})`, ONLY_WHOLE, async (t) => {
     const { page, check } = await lesson(t, 'log-between', size);
     const kcat = 'for n in 1 2 3 4 5; do echo "order=$n customer=kim amount=10"; done | kcat -b localhost:9092 -P -t orders';
-    const instead = async (asked) => asked.endsWith('order-producer --count 5 --rate 2') && type(page, 1, kcat).then(() => true);
+    const instead = async (asked) => asked.endsWith('order-producer --first 100 --count 5 --rate 2') && type(page, 1, kcat).then(() => true);
     await learn(page, { instead, until: 'Add an analytics service' });
     assert.match(await actor(page, 'web-shop').textContent(), /Web shop\s*exited\s*Produced 5 records/);
     assert.match(await terminalTab(page, 1).ariaSnapshot(), /Web shop/);

@@ -95,23 +95,23 @@ test('a lesson ends with its experiment, whose goal does not block Finish', asyn
   await learn(page, { until: 'Try other values' });
   assert.equal(await page.locator('.stepper-button').innerText(), 'Step 5 of 5');
   await choose(page, 'partition', '2');
-  assert.equal((await measures(page)).consumed, '3');
+  assert.equal((await measures(page)).consumed, '2');
   assert.deepEqual(await violations(page), []);
   await shot(page, 'experiment-in-lesson');
 
   await page.reload();
-  assert.equal((await measures(page)).consumed, '3');
+  assert.equal((await measures(page)).consumed, '2');
   await page.getByRole('link', { name: 'Open this run' }).click();
   await page.getByText('partition=2, offset=1').waitFor();
   await page.goBack();
-  assert.deepEqual([(await measures(page)).consumed, await isGoalMet(page)], ['3', false]);
+  assert.deepEqual([(await measures(page)).consumed, await isGoalMet(page)], ['2', false]);
 
   await page.locator('#dock-button:not([aria-disabled])').getByText('Finish').click();
   await page.getByRole('heading', { name: 'Lesson complete' }).waitFor();
   await settles(page, () => page.workers().length, 1);
   await page.reload();
   await page.getByRole('button', { name: 'Try other values' }).click();
-  assert.equal((await measures(page)).consumed, '3');
+  assert.equal((await measures(page)).consumed, '2');
   assert.deepEqual(errors, []);
 });
 

@@ -1,5 +1,6 @@
 // The first lesson by its buttons alone.
 import { dockButton, predict } from './controls.mjs';
+import { skipMoments } from './moments.mjs';
 import { SERVER, hasBrokers, sees, topic } from './terminal.mjs';
 
 /// What the page asks a visitor to type first, and its answer.
@@ -31,9 +32,11 @@ export async function firstLesson(page, look = async () => {}) {
   await press(page, 'Next: Start a consumer');
   await predict(page, 'Nothing yet');
   await press(page, /^Run in terminal 2: kafka-console-consumer.sh/);
+  await skipMoments(page);
   await lesson.getByText('As you predicted').waitFor();
   await press(page, 'Next: Consume from the beginning');
   await press(page, /^Run in terminal 3: kafka-console-consumer.sh .*--from-beginning/);
+  await skipMoments(page);
   await sees(page, 3, /^goodbye$/m);
   await look('middle');
   await press(page, 'Next: Produce one more record');

@@ -2,6 +2,8 @@
 // Run it with `cargo xtask bench-page --moments`. Only a release build has to meet the targets.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { predict } from './controls.mjs';
+import { learn } from './learner.mjs';
 import { produceDuringPause, showMoment } from './moments.mjs';
 import { open, useSite } from './site.mjs';
 
@@ -31,9 +33,8 @@ async function frames(button) {
 const percentile = (times, share) => Math.round(times.toSorted((a, b) => a - b)[Math.floor((times.length - 1) * share)]);
 const summary = (times) => `median ${percentile(times, 0.5)} ms, 95th percentile ${percentile(times, 0.95)} ms, maximum ${percentile(times, 1)} ms`;
 
-test('moments', async (t) => {
-  const { page } = await open(t, { path: '#/lesson/isr', viewport: { width: 1366, height: 650 } });
-  await produceDuringPause(page);
+/** Measures the moments of the page's last input. */
+async function measure(page) {
   await showMoment(page, 1);
   const [count, moves] = [await page.locator('.moment-number').count(), []];
   for (let round = 0; round < ROUNDS; round += 1) {
@@ -46,4 +47,22 @@ test('moments', async (t) => {
   if (process.env.RELEASE !== 'yes') return;
   assert.ok(percentile(moves, 0.95) <= MAX_MOVE_MS, 'moves');
   assert.ok(percentile(lengths, 0.95) <= MAX_FRAME_MS, 'frames');
+}
+
+const viewport = { width: 1366, height: 650 };
+
+test('an idle cluster', async (t) => {
+  const { page } = await open(t, { path: '#/lesson/isr', viewport });
+  await produceDuringPause(page);
+  await measure(page);
 });
+
+for (const [lesson, until, answer] of [['rebalance', 'Add a third consumer', 'All three'], ['batching', 'Increase linger.ms', 'About 5']]) {
+  test(`the busy cluster of ${lesson}`, async (t) => {
+    const { page } = await open(t, { path: `#/lesson/${lesson}`, viewport });
+    await learn(page, { until });
+    await predict(page, answer);
+    await page.locator('#dock-button').click();
+    await measure(page);
+  });
+}

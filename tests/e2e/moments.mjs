@@ -41,3 +41,13 @@ export async function produceDuringPause(page) {
   await dockButton(page, /coffee/).click();
   await page.locator('.moments[data-moment="1"] .moment-caption b').waitFor();
 }
+
+/**
+ * Waits for the moments of the last input, and skips them.
+ * @param {Page} page
+ */
+export async function skipMoments(page) {
+  // Choosing one stops them, so the button cannot turn into Next before it is pressed.
+  await showMoment(page, 1);
+  await dockButton(page, 'Skip to the result').click();
+}

@@ -1,10 +1,11 @@
 // A step's events play as moments, which the learner can step through, replay and skip.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { dockButton } from './controls.mjs';
+import { dockButton, predict } from './controls.mjs';
 import { applied } from './engine.mjs';
+import { learn } from './learner.mjs';
 import { produceDuringPause, showMoment } from './moments.mjs';
-import { open, settles, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, open, settles, useSite, violations } from './site.mjs';
 import { saved } from './stored.mjs';
 import { sees, type } from './terminal.mjs';
 
@@ -66,4 +67,59 @@ test('moments play by themselves with the terminal, and typing does not wait for
   await page.locator('.message', { hasText: 'Charge' }).waitFor();
   await dockButton(page, /^Next/).waitFor();
   assert.deepEqual(errors, []);
+});
+
+test('each partition is tied to its member, except while it is revoked', async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/rebalance', reducedMotion: 'reduce', ...LAPTOP });
+  const ties = () => page.locator('.tie').evaluateAll((all) => all.map((tie) => tie.classList[1]).sort());
+  await settles(page, ties, ['hue-0', 'hue-0', 'hue-1']);
+  await predict(page, 'All three');
+  await dockButton(page, /--group eager/).click();
+  await showMoment(page, 1);
+  const count = await page.locator('.moment-number').count();
+  await showMoment(page, count - 2);
+  await settles(page, ties, []);
+  await page.locator('.is-held .message').first().waitFor();
+  assert.equal(await page.locator('.lane', { hasText: 'no consumer' }).count(), 3);
+  assert.deepEqual(await violations(page), []);
+  await showMoment(page, count);
+  await settles(page, ties, ['hue-0', 'hue-1', 'hue-2']);
+  assert.deepEqual(errors, []);
+});
+
+test('removed records leave gaps in their segment, and keys keep their colours after a reload', ONLY_WHOLE, async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/compaction', ...LAPTOP });
+  await learn(page, { until: 'Count the records of each key' });
+  const segments = () => page.locator('.bracketed').evaluateAll((all) => all.map((segment) => (
+    [...segment.querySelectorAll('.record')].map((record) => record.classList[1]).join(' '))));
+  const expected = ['is-removed is-removed key-6 is-removed key-5 is-removed key-3', 'key-3'];
+  await settles(page, segments, expected);
+  assert.deepEqual(await violations(page), []);
+  await saved(page, 'compaction');
+  await page.reload();
+  await settles(page, segments, expected);
+  assert.deepEqual(errors, []);
+});
+
+test('a batch is drawn in its producer, and then in the log', ONLY_WHOLE, async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/batching', reducedMotion: 'reduce', ...LAPTOP });
+  await learn(page, { until: 'Increase linger.ms' });
+  await predict(page, 'About 5');
+  await page.locator('#dock-button').click();
+  await showMoment(page, 2);
+  const count = await page.locator('.batching .batch-tiles i').count();
+  assert.ok(count === 20 || count === 21, String(count));
+  await showMoment(page, 3);
+  assert.equal(await page.locator('.bracketed.is-new i').count(), count);
+  assert.deepEqual([await violations(page), errors], [[], []]);
+});
+
+test('the partitions of a topic share an offset axis in the sandbox', ONLY_WHOLE, async (t) => {
+  const { page } = await open(t, { path: '#/sandbox', ...LAPTOP });
+  const kcat = 'kcat -b localhost:9092 -P -t t -p';
+  await type(page, 1, `kafka-topics.sh --bootstrap-server localhost:9092 --create --topic t --partitions 2; seq 4 | ${kcat} 0; seq 100000 100002 | ${kcat} 1`);
+  const tiles = page.locator('.log [data-offset="2"]');
+  await settles(page, () => tiles.count(), 2);
+  const [first, second] = await tiles.evaluateAll((all) => all.map((tile) => Math.round(tile.getBoundingClientRect().left)));
+  assert.equal(first, second);
 });

@@ -1,7 +1,7 @@
 // Draws the figure of a run. The engine decides what every cell says; see `src/course/lesson/src/experiment/figure`.
 import { h } from '../shared/dom.js';
 import { slider } from './controls.js';
-import { hue, letter, rich } from './text.js';
+import { hue, keyHue, letter, rich } from './text.js';
 
 /** @import { Session } from './session.js' */
 /** @import { Figure, FigureCell, FigureRow } from '../types/lesson.js' */
@@ -24,8 +24,9 @@ const place = ({ length }, from, to = from) => `--from: ${from / length}; --size
  * @param {Figure} figure
  * @param {FigureCell} cell
  */
-function cell(session, figure, { from, to, tone, text, note, actor }) {
-  return h('li', { class: `run-cell is-${tone} ${actor ? hue(session.head, actor) : ''}`, style: place(figure, from, to), title: `${text} ${note}`.trim() || undefined },
+function cell(session, figure, { from, to, tone, text, note, actor, key }) {
+  const ownHue = key === null ? '' : keyHue(key);
+  return h('li', { class: `run-cell is-${tone} ${actor ? hue(session.head, actor) : ownHue}`, style: place(figure, from, to), title: `${text} ${note}`.trim() || undefined },
     h('span', { translate: actor === text && 'no', 'data-short': actor === text ? letter(text) : undefined }, h('span', {}, text)), note && h('small', {}, note));
 }
 
@@ -67,10 +68,14 @@ export function drawFigure(session, figure) {
     h('div', { class: `run-mark${at > figure.length / 2 ? ' is-late' : ''}`, style: `${place(figure, at)}; --line-number: ${index}` }, h('span', {}, text)));
   const isBare = rows.length === 1 && rows[0].frames.length > 0;
   const isDense = !is_timeline && ticks.length > MAX_FULL_HEADINGS;
+  // As in the lessons, a log has its numbers below it.
+  const isLog = !is_timeline && ticks.every(([, text]) => WORD.test(text));
+  const axis = ticks.length > 0 && h('ol', { class: 'run-ticks' }, ticks.map(tick));
   return h('figure', { class: `run-card run-figure${is_timeline ? ' is-timeline' : ''}${isBare ? ' is-bare' : ''}${isDense ? ' is-dense' : ''}`, style: `--marks: ${marks.length}` },
     h('div', { class: 'run-rows' },
       h('div', { class: 'run-moments' }, marker(session, figure), marks.map(mark)),
-      ticks.length > 0 && h('ol', { class: 'run-ticks' }, ticks.map(tick)),
-      rows.map((one) => row(session, figure, one))),
+      !isLog && axis,
+      rows.map((one) => row(session, figure, one)),
+      isLog && axis),
     caption && h('figcaption', {}, caption));
 }

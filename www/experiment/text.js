@@ -16,6 +16,12 @@ const actorNames = ({ actor = [], experiment }) => [...new Set([...actor.map(({ 
  */
 export const hue = (head, name) => `hue-${HUES[Math.max(0, actorNames(head).indexOf(name)) % HUES.length]}`;
 
+/**
+ * The class that sets `--hue` to a key's colour. As in `marks.rs`, keys take the hues from the last one.
+ * @param {number} rank
+ */
+export const keyHue = (rank) => `hue-${HUES.length - 1 - (rank % HUES.length)}`;
+
 /** @param {string} name */
 export const letter = (name) => / (\w)$/.exec(name)?.[1] ?? name[0];
 

@@ -46,7 +46,11 @@ export type FigureCell = { from: number, to: number, tone: Tone, text: string, n
 /**
  * The actor whose colour it has.
  */
-actor: string | null, };
+actor: string | null,
+/**
+ * The rank of its record's key in the order of appearance, if it has that key's colour.
+ */
+key: number | null, };
 
 export type FigureRow = { title: string, note: string, cells: Array<FigureCell>,
 /**
@@ -57,4 +61,4 @@ frames: Array<[number, number]>, };
 /**
  * The style of a cell.
  */
-export type Tone = "solid" | "faded" | "absent" | "harm" | "notable" | "success" | "failure";
+export type Tone = "solid" | "faded" | "absent" | "harm" | "duplicate" | "notable" | "success" | "failure";

@@ -19,6 +19,12 @@ moment-records = { $count ->
    *[other] { $count } records
 }
 moment-sends = { $client } sends { $records } to broker { $broker }.
+moment-sends-to-partition = { $client } sends { $records } to partition { $partition }.
+moment-hashes = { $count ->
+    [one] The **hash of the key** { $keys }, modulo { $partitions }, is { $partition }. { $client } sends it to partition { $partition }.
+   *[other] The **hashes of the keys** { $keys }, modulo { $partitions }, are { $partition }. { $client } sends them to partition { $partition }.
+}
+moment-appends-new-producer = Its **producer ID is new** ({ $id }), so the leader appends the batch.
 moment-retries = { $client } **retries** { $records } on broker { $broker }.
 moment-appends = { $count ->
     [one] The leader **appends** it at offset { $offset }.
@@ -42,8 +48,55 @@ moment-gave-up = { $client } **gives up**, and reports { $count ->
    *[other] { $count } records
 } as failed.
 
+## Batches
+
+moment-batch-opened = A record **opens a batch** in { $client }, and starts the linger timer. The batch is not sent yet.
+moment-wait-batch = The batch collects records while its linger timer runs down.
+moment-batch-lingered = The **linger timer expires**. The batch is { $percent }% full, and ready to send.
+moment-batch-full = The **batch is full**: the next record does not fit. So its { $count ->
+    [one] record is
+   *[other] { $count } records are
+} sent before the timer expires.
+moment-batch-appended = { $count ->
+    [one] **One request** carries a single record. The leader appends it as a batch of its own.
+   *[other] **One request** carries { $count } records. The leader appends them as one batch.
+}
+moment-batch-acknowledged = **One response** acknowledges { $count ->
+    [one] the record
+   *[other] the { $count } records
+}.
+
+## Compaction
+
+moment-rolled = { $client } sends { $records }. The broker **closes the active segment**, and starts a new one.
+moment-not-rolled = { $client } sends { $records } to the **active segment**, which the log cleaner skips.
+moment-wait-cleaner = The log cleaner sleeps until its timer expires.
+moment-scanned = The log cleaner reads the closed segments. { $count ->
+    [one] One record has
+   *[other] { $count } records have
+} a **newer record with the same key**.
+moment-tombstones-expired = The log cleaner reads the closed segments. { $count ->
+    [one] A **tombstone** has
+   *[other] { $count } **tombstones** have
+} been retained for `delete.retention.ms`.
+moment-compacted = The cleaner **removes** { $count ->
+    [one] the record at offset
+   *[other] the records at offsets
+} { $offsets }. The other records keep their offsets.
+
+## Direct requests
+
+moment-call = { $client } sends its **request** straight to { $service }, and waits.
+moment-call-answered = { $service } **responds** with status { $status }, which means success.
+moment-call-failed = { $service } responds with the **error** status { $status }.
+moment-call-refused = The service is down, so the **connection is refused**. { $client } cannot send its request.
+
 ## Replication
 
+moment-fetch-held = { $count ->
+    [one] Broker { $ids } **fetches** from offset { $offset }. The leader has no record there yet, so it holds the request.
+   *[other] Brokers { $ids } **fetch** from offset { $offset }. The leader has no record there yet, so it holds their requests.
+}
 moment-replicated = { $count ->
     [one] The leader responds to the **fetch** of broker { $ids }, which appends what it receives.
    *[other] The leader responds to the **fetches** of brokers { $ids }, which append what they receive.
@@ -97,6 +150,15 @@ moment-fetched = { $client } **fetches** { $count ->
     [one] the record at offset { $first }
    *[other] { $count } records, offsets { $first } to { $last }
 }.
+moment-fetched-partition = { $client } **fetches** { $count ->
+    [one] the record at offset { $first } of partition { $partition }
+   *[other] offsets { $first } to { $last } of partition { $partition }, in that order
+}.
+moment-latest = { $client } asks where the log ends, and **starts at the end**: offset { $offset }.
+moment-earliest = { $client } asks where the log begins, and **starts at the beginning**: offset { $offset }.
+moment-requests = { $client } **asks for the records** from offset { $offset } on.
+moment-requests-partition = { $client } **asks for the records** of partition { $partition } from offset { $offset } on.
+moment-request-held = There are none yet, so the broker holds the request for a while.
 moment-charged = { $client } **charges** { $count ->
     [one] order
    *[other] orders
@@ -128,8 +190,53 @@ moment-assigned = { $client } is **assigned** { $count ->
    *[other] partitions { $partitions }
 }.
 
+## Rebalances
+
+moment-partitions = { $count ->
+    [one] partition
+   *[other] partitions
+} { $ids }
+moment-left = { $client } **leaves** its group.
+moment-wait-heartbeat = The other members do not know yet. Each contacts the coordinator only at intervals, with a heartbeat request.
+moment-notified = { $clients } { $count ->
+    [one] learns of the change from the response to its regular **heartbeat**.
+   *[other] learn of the change from the responses to their regular **heartbeats**.
+}
+moment-wait-rejoin = The coordinator waits for the other members. Each learns of the change with its next heartbeat, a regular request.
+moment-rejoined = { $clients } { $count ->
+    [one] **joins again**.
+   *[other] **join again**.
+}
+moment-rejoined-keeping = { $clients } { $count ->
+    [one] joins again, and **keeps consuming** { $partitions }.
+   *[other] join again, and **keep consuming** { $partitions }.
+}
+moment-rejoined-revoking = { $clients } { $count ->
+    [one] **revokes** (stops consuming) { $partitions }, and joins again.
+   *[other] **revoke** (stop consuming) { $partitions }, and join again.
+}
+moment-assignment = Every member has joined. One of them divides the partitions, and the coordinator sends each its **assignment**.
+moment-assignment-alone = { $client } is the **only member** of its group, so it shares its partitions with nobody.
+moment-assignment-idle = Each partition is **assigned** to one member. That leaves none for { $clients }.
+moment-assignment-revokes = The new assignment **revokes** only what has to move: { $partitions }. That starts a second round.
+moment-second-assignment = Every member has joined once more. The second round **assigns** what was revoked.
+moment-members-resumed = { $clients } { $count ->
+    [one] **resumes**
+   *[other] **resume**
+} at the group's committed offsets.
+
 ## The labels of requests and responses
 
+message-hash = Produce · hash({ $key }) % { $count } = { $partition }
+message-hashes = Produce · hash(key) % { $count } = { $partition }
+message-sequence = { $request } · ID { $id } · sequence { $sequence }
+message-latest = Start at the end: offset { $offset }
+message-earliest = Start at the beginning: offset { $offset }
+message-fetch-partition = Fetch partition { $partition }, offset { $offset }
+message-leave = LeaveGroup
+message-same-key = same key
+message-status = Response { $status }
+message-refused = Connection refused
 message-produce = Produce
 message-retry = Retry
 message-ack = Ack · offset { $offset }
@@ -173,3 +280,23 @@ timer-note-no-leader = no leader
 timer-note-commit = committed offset { $offset }
 timer-note-group-commit = `{ $group }`, `{ $partition }`: committed offset { $offset }
 timer-note-no-commit = no committed offset
+timer-cleaner = until it runs
+timer-cleaning = it runs now
+timer-note-latest = retains each key's latest record
+timer-note-tombstones = { $count ->
+    [one] a tombstone is
+   *[other] { $count } tombstones are
+} past `delete.retention.ms`
+timer-note-removed = removed { $count ->
+    [one] 1 record
+   *[other] { $count } records
+}
+timer-note-full = Full: the next record does not fit
+timer-note-sequence = producer ID { $id }: last sequence { $sequence }
+timer-note-known-sequence = already has sequence { $sequence }
+timer-note-members = { $count ->
+    [one] 1 member
+   *[other] { $count } members
+}
+timer-note-group-members = `{ $group }`: { $members }
+timer-note-awaited = waits for { $client }

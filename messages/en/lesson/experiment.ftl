@@ -19,12 +19,12 @@ experiment-down = { $role }, down
 experiment-offsets = Topic { $topic }. Each partition has its own offsets.
 experiment-consumed = consumed
 experiment-log-end = log end
-experiment-segments = Each tile is a record, with its age in seconds. Each frame is a segment. Dashed records are deleted, and orange ones are older than retention.ms.
+experiment-segments = Each tile is a record, with its age in seconds. Each bracket is a segment. Dashed records are deleted, and orange ones are older than retention.ms.
 experiment-keys = Each column is a key. The number is the partition that its record went to.
 experiment-first-record = Before
 experiment-last-record = After
 experiment-moved = moved
-experiment-batches = { $count } records of the run. Each tile is a record, and each frame is one batch.
+experiment-batches = { $count } records of the run. Each tile is a record, and each bracket is one batch.
 
 ## Delivery
 

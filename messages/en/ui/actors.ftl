@@ -84,6 +84,8 @@ diagram-topic-records = { $count ->
 diagram-offset-prefix = offset
 diagram-end-label = log end: { $offset }
 diagram-deleted = deleted
+diagram-removed = removed
+diagram-no-consumer = no consumer
 diagram-deleted-offsets = { $count ->
     [one] offset 0
    *[other] offsets 0 to { $last }

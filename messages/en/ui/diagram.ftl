@@ -174,13 +174,12 @@ diagram-disk-usage = Disk usage
 diagram-disk-used-full = { $size }, full
 diagram-catching-up = Follower, { $percent }%
 diagram-segments = { $count ->
-    [one] 1 segment
-   *[other] { $count } segments
+    [one] 1 earlier segment
+   *[other] { $count } earlier segments
 }
-diagram-segment-base = offset { $offset }
-diagram-segment-active = active segment
+diagram-segment-base = Segment { $offset }
+diagram-segment-active = active
 diagram-segment-closed = closed
-diagram-segment-deleted = deleted
 diagram-offset-range = { $first } to { $last }
 diagram-bytes = { $count ->
     [one] 1 byte

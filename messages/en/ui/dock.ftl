@@ -40,7 +40,6 @@ dock-show-solution = Show the solution
 dock-type-myself = Type it myself
 dock-solution-shown = Solution shown
 dock-complete = Step complete
-dock-watch-again = Watch again
 
 ## After the last step
 

@@ -22,7 +22,6 @@ live-lag = Lag
 live-colours = Colour by key
 live-fetched = A fetched record may not be processed yet.
 live-deduplicated = Sent twice, stored once
-live-duplicate = Duplicate
 live-offline = Offline. Its records cannot be read until it has a leader.
 live-in-topics = { $records } in { $count } topics
 live-open-in-console = See whole records and headers in the console

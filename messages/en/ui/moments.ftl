@@ -11,10 +11,22 @@ moments-time = Virtual time since the first moment
 moments-ms = { $time } ms
 moments-seconds = { $time } s
 moments-lost = lost
+moments-held = held
 
 timers-controller = Controller
 timers-coordinator = Group coordinator
+timers-cleaner = Log cleaner
 timers-leader = Leader, broker { $id }
 timers-left = { $seconds } s left
+timers-left-ms = { $ms } ms left
 timers-expired = Expired
 timers-idle = No timer
+
+batches-open = { $count ->
+    [0] No open batch
+    [one] Open batch: 1 record
+   *[other] Open batch: { $count } records
+}
+batches-fill = { $size } bytes · { $percent }%
+batches-stored = { $count } records from offset { $offset }
+batches-about = The newest batches, each with its number of records

@@ -91,6 +91,14 @@ pub const SLOW: &[Stage] = &[
         check: || ottla("release", &format!("{LESSON_CHECK} --deviations 30 lessons")),
     },
     Stage {
+        name: "moments-all",
+        about: "Every lesson with moments, paced, skipped and rewound",
+        needs: &[],
+        check: || {
+            run("moments", cargo(&["test", "--workspace", "--locked", "paced_skipped"]).env("OTTLA_ALL_MOMENTS", "yes"))
+        },
+    },
+    Stage {
         name: "verdicts",
         about: "Test under faults: the solutions with ten times their seeds, and the sample programs",
         needs: &[ReleaseBinary],

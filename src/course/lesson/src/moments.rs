@@ -1,16 +1,23 @@
-//! Checks the `moments` of a lesson's steps.
+//! What the scenes of a lesson's steps can draw.
 
 use crate::{LessonDefinition, LessonError};
-use ottla_prose::Show;
+use ottla_prose::{Figure, Show};
 use ottla_view::moments::MomentKind;
 
 impl LessonDefinition {
+    /// Whether a step has a scene about the producers of this topic, which may draw their batches.
+    pub fn draws_batches_of(&self, topic: &str) -> bool {
+        let mut scenes = self.steps().filter_map(|head| head.scene.as_ref()).filter(|scene| scene.show == Show::Writer);
+        scenes.any(|scene| scene.topics.first().is_none_or(|first| first == topic))
+    }
+
     pub(crate) fn validate_moments(&self) -> Result<(), LessonError> {
         let mut show = Show::Lanes;
         for (head, staging) in self.steps().zip(&self.staging.steps) {
             let refuse = |problem: String| Err(LessonError::Missing(format!(":::step {}: {problem}", head.name)));
             show = head.scene.as_ref().map_or(show, |scene| scene.show);
-            let draws_messages = staging.figure.is_none() && matches!(show, Show::Lanes | Show::Copies | Show::Outside);
+            let draws_messages =
+                staging.figure.is_none() && matches!(show, Show::Lanes | Show::Copies | Show::Outside | Show::Files);
             for name in &staging.moments {
                 let Some(kind) = MomentKind::from_name(name) else {
                     let known = Vec::from_iter(MomentKind::NAMES.iter().map(|(name, _)| *name)).join(", ");
@@ -21,7 +28,14 @@ impl LessonDefinition {
                         (show == Show::Copies, "`replicas`")
                     }
                     MomentKind::Processing => (show == Show::Outside, "`external`"),
-                    _ => (draws_messages, "`lanes`, `replicas` or `external`"),
+                    MomentKind::Compaction => (show == Show::Files, "`segments`"),
+                    MomentKind::Batch => (staging.figure == Some(Figure::Batches), "`batches`"),
+                    MomentKind::Call => (staging.figure == Some(Figure::Calls), "`calls`"),
+                    MomentKind::Rebalance | MomentKind::Assignment => {
+                        (staging.figure == Some(Figure::Group), "`group`")
+                    }
+                    MomentKind::Commit if staging.figure == Some(Figure::Group) => continue,
+                    _ => (draws_messages, "`lanes`, `segments`, `replicas` or `external`"),
                 };
                 if !is_drawn {
                     return refuse(format!("moments of the kind {name:?} need the scene {scenes}"));

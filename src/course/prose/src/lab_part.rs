@@ -1,6 +1,6 @@
 //! The part of a lesson that its lab needs, as JSON, so that the site needs no TOML or Markdown parser.
 
-use crate::{Block, CommandHint, Revision, blocks, split_lesson};
+use crate::{Block, CommandHint, Revision, Show, blocks, split_lesson};
 
 /// Extracts the front matter and the blocks that the engine needs, such as steps, tasks and conditions, as the JSON
 /// array `[front matter, blocks]`. The front matter gains the key `revision`, which can only be computed from the whole
@@ -47,7 +47,8 @@ fn without_prose(mut block: Block) -> Block {
             text.clear()
         }
         Block::Edit { instruction, .. } | Block::Test { instruction, .. } => instruction.clear(),
-        Block::Step(head) => (head.later, head.scene) = (None, None),
+        // The engine reports batches only for the topics of such a scene.
+        Block::Step(head) => (head.later, head.scene) = (None, head.scene.take().filter(|it| it.show == Show::Writer)),
         _ => {}
     }
     block

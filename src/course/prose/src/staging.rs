@@ -105,6 +105,10 @@ pub enum Figure {
     Calls,
     /// The bytes that each producing actor sent per second, and its quota.
     Rates,
+    /// A topic's partitions, each tied to the group member that consumes it.
+    Group,
+    /// A producer's open batch, and the batches in the log.
+    Batches,
 }
 
 /// The attribute that determines a record's colour.
@@ -196,6 +200,11 @@ struct Head {
 }
 
 impl Staging {
+    /// Whether any step plays events as moments.
+    pub fn has_moments(&self) -> bool {
+        self.steps.iter().any(|step| !step.moments.is_empty())
+    }
+
     /// Reads the staging of a lesson file.
     ///
     /// # Errors

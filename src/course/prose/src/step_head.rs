@@ -27,8 +27,13 @@ struct Keys {
 }
 
 /// The values of `show` that select a [`Figure`], each with the nearest scene that [`Scene`] can hold.
-const FIGURES: [(&str, Figure, &str); 3] =
-    [("brokers", Figure::Brokers, "placement"), ("calls", Figure::Calls, "lanes"), ("rates", Figure::Rates, "lanes")];
+const FIGURES: [(&str, Figure, &str); 5] = [
+    ("brokers", Figure::Brokers, "placement"),
+    ("calls", Figure::Calls, "lanes"),
+    ("rates", Figure::Rates, "lanes"),
+    ("group", Figure::Group, "lanes"),
+    ("batches", Figure::Batches, "producer"),
+];
 
 /// Parses a step. It inherits `actors`, `tiles`, `color` and `terms` from `previous` if it omits them, and the figure if it
 /// omits `scene`.

@@ -31,6 +31,12 @@ pub struct DiagramView {
     /// Set while a step with moments is open.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub moments: Option<crate::moments::MomentsView>,
+    /// The records that were in the gaps of the logs, if they are known. Each has its partition, such as `orders-0`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub removed: Vec<(String, crate::RecordCell)>,
+    /// Filled if the lesson draws batches.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub batches: Vec<crate::batches::PartitionBatches>,
 }
 
 /// A program that has exited, as it was while it ran.

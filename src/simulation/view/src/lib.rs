@@ -3,6 +3,7 @@
 //! Everything here is plain data with no engine types, so that the window can be built without the engine and stored
 //! formats can stay frozen.
 
+pub mod batches;
 mod clients;
 mod cluster;
 mod command_detection;
@@ -14,6 +15,7 @@ pub mod envelope;
 mod event;
 mod fault_test;
 mod files;
+mod gaps;
 mod groups;
 mod input;
 mod ledger;

@@ -27,6 +27,24 @@ pub enum MomentKind {
     Commit,
     /// Joining a classic group, and the members' session timers.
     Group,
+    /// A `Produce` request, without its response.
+    Append,
+    /// The same, with the hash that chose its partition.
+    Partitioner,
+    /// The producer IDs and sequence numbers of batches, and those that the leader has stored.
+    Sequence,
+    /// One batch of a new producer, from its first record to its acknowledgement.
+    Batch,
+    /// The offset at which a new consumer starts.
+    Position,
+    /// The rounds of a classic group's rebalance.
+    Rebalance,
+    /// Only the member that starts a rebalance, and the resulting assignment.
+    Assignment,
+    /// A new segment, and the work of the log cleaner.
+    Compaction,
+    /// An HTTP request to the order ledger.
+    Call,
 }
 
 impl MomentKind {
@@ -42,6 +60,15 @@ impl MomentKind {
         ("processing", Self::Processing),
         ("commit", Self::Commit),
         ("group", Self::Group),
+        ("append", Self::Append),
+        ("partitioner", Self::Partitioner),
+        ("sequence", Self::Sequence),
+        ("batch", Self::Batch),
+        ("position", Self::Position),
+        ("rebalance", Self::Rebalance),
+        ("assignment", Self::Assignment),
+        ("compaction", Self::Compaction),
+        ("call", Self::Call),
     ];
 
     /// The kind with this name.
@@ -58,18 +85,30 @@ pub struct MomentFilter {
     pub kinds: Vec<MomentKind>,
     /// Their topics. Empty for all that are not internal.
     pub topics: Vec<String>,
+    /// Their consumer groups. Empty for all.
+    pub groups: Vec<String>,
 }
 
 impl MomentFilter {
     /// A filter for the kinds with these names.
     pub fn new(kinds: &[String], topics: &[String]) -> MomentFilter {
         let kinds = kinds.iter().filter_map(|name| MomentKind::from_name(name)).collect();
-        MomentFilter { kinds, topics: topics.to_vec() }
+        MomentFilter { kinds, topics: topics.to_vec(), groups: Vec::new() }
     }
 
     /// Whether a kind is chosen.
     pub fn has(&self, kind: MomentKind) -> bool {
         self.kinds.contains(&kind)
+    }
+
+    /// Whether a rebalance is chosen, in full or in brief.
+    pub fn has_rebalance(&self) -> bool {
+        self.has(MomentKind::Rebalance) || self.has(MomentKind::Assignment)
+    }
+
+    /// Whether a group's events are chosen.
+    pub fn has_group(&self, group: &str) -> bool {
+        self.groups.is_empty() || self.groups.iter().any(|id| id == group)
     }
 
     /// Whether a topic's events are chosen.
@@ -93,6 +132,10 @@ pub enum Endpoint {
     Coordinator,
     /// The order ledger, outside Kafka.
     Ledger,
+    /// The log cleaner of a partition's leader.
+    Cleaner,
+    /// The record at this offset of the message's partition.
+    Record(i64),
 }
 
 /// How a message is drawn.
@@ -107,6 +150,10 @@ pub enum MessageKind {
     Error,
     /// A request or response that its link did not deliver.
     Lost,
+    /// A request that arrived, and whose response the server is delaying.
+    Held,
+    /// No request: it links a record to the newer one with the same key.
+    Replacement,
 }
 
 /// A request or response that was really sent.
@@ -180,6 +227,8 @@ pub struct MomentView {
     pub messages: Vec<Message>,
     /// A timer that its owner has discarded on expiry.
     pub expired: Option<(Endpoint, Timer)>,
+    /// What a server or client has just decided, for its card.
+    pub note: Option<(Endpoint, String)>,
 }
 
 /// The moments of the open step, and the one that the view shows.

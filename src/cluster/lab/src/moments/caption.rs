@@ -2,16 +2,20 @@
 
 use super::{
     ClientNames,
+    batch::BatchEvent,
+    compaction::CompactionEvent,
     event::{Append, Event, Produce},
+    rebalance::RebalanceEvent,
 };
 use crate::messages::msg;
 use ottla_fact::PartitionChange;
+use ottla_view::moments::Endpoint;
 use ottla_world::Pid;
 
 /// The longest text of a user that a caption quotes, in characters.
 const MAX_QUOTED_CHARS: usize = 20;
 /// The maximum number of items that a caption lists.
-const MAX_LISTED: usize = 5;
+pub(super) const MAX_LISTED: usize = 5;
 
 /// The start of a user's text, without the characters that mark up a caption.
 pub(super) fn plain(text: &str) -> String {
@@ -23,7 +27,7 @@ pub(super) fn commas(items: &[impl ToString]) -> String {
 }
 
 /// Items as a part of a sentence: "1, 2 and 3".
-fn list(items: &[impl ToString]) -> String {
+pub(super) fn list(items: &[impl ToString]) -> String {
     match items {
         _ if items.len() > MAX_LISTED => {
             msg!(moment_list_more, first = commas(&items[..MAX_LISTED]), count = items.len() - MAX_LISTED)
@@ -55,6 +59,9 @@ pub(super) fn caption(event: &Event, names: ClientNames<'_>) -> String {
         Rejected { broker, error, .. } => msg!(moment_rejected, broker, error),
         TimedOut { pid, .. } => msg!(moment_timed_out, client = name(pid)),
         GaveUp { pid, count } => msg!(moment_gave_up, client = name(pid), count = *count),
+        FetchHeld { followers, offset, .. } => {
+            msg!(moment_fetch_held, count = followers.len(), ids = list(followers), offset)
+        }
         Replicated { followers, .. } => msg!(moment_replicated, count = followers.len(), ids = list(followers)),
         FetchLost { followers } => msg!(moment_fetch_lost, count = followers.len(), ids = list(followers)),
         Confirmed { followers, offset, high_watermark, .. } => confirmed(followers, *offset, *high_watermark),
@@ -67,7 +74,12 @@ pub(super) fn caption(event: &Event, names: ClientNames<'_>) -> String {
         IsrChanged { isr, .. } => msg!(moment_isr_changed, count = isr.len(), ids = list(isr)),
         Elected { leader, lost } => msg!(moment_elected, leader, count = *lost),
         RecordsLost(count) => msg!(moment_records_lost, count = *count),
-        Fetched { pid, first, last, count } => msg!(moment_fetched, client = name(pid), first, last, count = *count),
+        Fetched { pid, partition: Some(partition), first, last, count } => {
+            msg!(moment_fetched_partition, client = name(pid), partition, first, last, count = *count)
+        }
+        Fetched { pid, first, last, count, .. } => {
+            msg!(moment_fetched, client = name(pid), first, last, count = *count)
+        }
         Charged { pid, orders, repeated } => charged(&name(pid), orders, repeated),
         Committed { pid, offsets } => {
             msg!(moment_committed, client = name(pid), count = offsets.len(), offsets = list(offsets))
@@ -81,6 +93,11 @@ pub(super) fn caption(event: &Event, names: ClientNames<'_>) -> String {
         Assigned { pid, partitions } => {
             msg!(moment_assigned, client = name(pid), count = partitions.len(), partitions = list(partitions))
         }
+        Batch(event) => event.caption(names),
+        Call(event) => event.caption(names),
+        Compaction(event) => event.caption(names),
+        Position(event) => event.caption(names),
+        Rebalance(event) => event.caption(names),
     }
 }
 
@@ -91,6 +108,26 @@ pub(super) fn wait(event: &Event, names: ClientNames<'_>) -> Option<String> {
         Event::FollowerRemoved(follower) => Some(msg!(moment_wait_follower, follower)),
         Event::MemberExpired { .. } => Some(msg!(moment_wait_member).to_owned()),
         Event::TimedOut { pid, .. } => Some(msg!(moment_wait_response, client = name(*pid, names))),
+        Event::Batch(BatchEvent::Lingered { .. } | BatchEvent::Full { .. }) => Some(msg!(moment_wait_batch).to_owned()),
+        Event::Compaction(CompactionEvent::Scanned { .. }) => Some(msg!(moment_wait_cleaner).to_owned()),
+        Event::Rebalance(RebalanceEvent::Notified(_)) => Some(msg!(moment_wait_heartbeat).to_owned()),
+        Event::Rebalance(RebalanceEvent::Rejoined { is_late: true, .. } | RebalanceEvent::Assigned { .. }) => {
+            Some(msg!(moment_wait_rejoin).to_owned())
+        }
+        _ => None,
+    }
+}
+
+/// What a decision leaves on its owner's card.
+pub(super) fn note(event: &Event) -> Option<(Endpoint, String)> {
+    match event {
+        Event::Batch(BatchEvent::Full { pid, .. }) => {
+            Some((Endpoint::Program(pid.0), msg!(timer_note_full).to_owned()))
+        }
+        Event::Compaction(event) => Some((Endpoint::Cleaner, event.note()?)),
+        Event::Produced(Produce { broker, append: Append::Deduplicated(sequence), .. }) => {
+            Some((Endpoint::Broker(*broker), msg!(timer_note_known_sequence, sequence)))
+        }
         _ => None,
     }
 }
@@ -101,12 +138,19 @@ fn produced(produce: &Produce, client: &str) -> String {
         Some(value) if count == 1 && !value.trim().is_empty() && plain(value) == value => format!("`{value}`"),
         _ => msg!(moment_records, count),
     };
+    let (partition, partitions) = (produce.partition.partition, produce.partition_count);
+    if !produce.hashed_keys.is_empty() && matches!(produce.append, Append::At(_)) {
+        let keys = Vec::from_iter(produce.hashed_keys.iter().map(|key| format!("`{key}`")));
+        return msg!(moment_hashes, client, count = keys.len(), keys = list(&keys), partitions, partition);
+    }
     let request = match produce.is_retry {
         true => msg!(moment_retries, client, records, broker),
+        false if partitions > 1 => msg!(moment_sends_to_partition, client, records, partition),
         false => msg!(moment_sends, client, records, broker),
     };
     let outcome = match produce.append {
         Append::At(offset) => msg!(moment_appends, count, offset),
+        Append::NewProducer(id) => msg!(moment_appends_new_producer, id),
         Append::Duplicate => msg!(moment_appends_duplicate).to_owned(),
         Append::Deduplicated(sequence) => msg!(moment_deduplicates, sequence),
         Append::Nothing(_) if acks == 0 => msg!(moment_appends_nothing_silently).to_owned(),

@@ -5,18 +5,20 @@ use super::{
     caption::{commas, plain},
     event::Event,
     frame::{Frame, add_records},
+    rebalance::RebalanceEvent,
+    state::partition_count,
 };
 use crate::messages::msg;
 use ottla_fact::{MemberFact, MissedDeadline};
-use ottla_view::moments::{Endpoint, Message, MessageKind};
+use ottla_view::moments::{Endpoint, Message, MessageKind, MomentKind};
 use ottla_wire::{RequestKind, ResponseKind, messages::FetchResponse};
 use ottla_world::Pid;
 
-fn to_coordinator(pid: Pid, label: String) -> Message {
+pub(super) fn to_coordinator(pid: Pid, label: String) -> Message {
     Message::new(MessageKind::Request, Endpoint::Program(pid.0), Endpoint::Coordinator, label)
 }
 
-fn from_coordinator(pid: Pid, label: String) -> Message {
+pub(super) fn from_coordinator(pid: Pid, label: String) -> Message {
     Message::new(MessageKind::Response, Endpoint::Coordinator, Endpoint::Program(pid.0), label)
 }
 
@@ -31,12 +33,7 @@ pub(super) fn charge_message(pid: Pid, orders: &[String]) -> Message {
 
 impl MomentFinder {
     pub(super) fn observe_consumer(&mut self, now: Now<'_>, frame: &Frame) {
-        let ((Endpoint::Program(pid), Endpoint::Broker(broker)) | (Endpoint::Broker(broker), Endpoint::Program(pid))) =
-            (frame.from, frame.to)
-        else {
-            return;
-        };
-        let pid = Pid(pid);
+        let Some((pid, broker)) = frame.client_and_broker() else { return };
         match (&frame.request, &frame.response) {
             // A new member's first request only asks for a member ID (KIP-394).
             (Some(RequestKind::JoinGroup(join)), _)
@@ -84,7 +81,8 @@ impl MomentFinder {
                 let last = add_records(&mut message, now.lab, &partition, data.records.as_ref(), position);
                 if let (Some(first), Some(last)) = (message.records.first().map(|record| record.offset), last) {
                     let count = message.record_count;
-                    self.add(now, Event::Fetched { pid, first, last, count }, Some(message));
+                    let partition = (partition_count(now.lab, &partition.topic) > 1).then_some(partition.partition);
+                    self.add(now, Event::Fetched { pid, partition, first, last, count }, Some(message));
                 }
             }
         }
@@ -108,7 +106,11 @@ impl MomentFinder {
         });
         let offsets = Vec::from_iter(commits.map(|commit| commit.offset));
         let label = msg!(message_committed, count = offsets.len(), offsets = commas(&offsets));
-        self.add(now, Event::Resumed { pid, offsets }, Some(from_coordinator(pid, label)));
+        let message = from_coordinator(pid, label);
+        if self.filter.has(MomentKind::Commit) && !offsets.is_empty() {
+            self.add(now, Event::Rebalance(RebalanceEvent::Resumed(vec![pid])), Some(message.clone()));
+        }
+        self.add(now, Event::Resumed { pid, offsets }, Some(message));
     }
 
     /// Automatic commits repeat, so only one that changes an offset is an event.

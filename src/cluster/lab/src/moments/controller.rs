@@ -32,6 +32,7 @@ impl MomentFinder {
                     self.announce(now, &change, 0);
                 }
             }
+            Fact::Log(partition, LogFact::Compacted { .. }) => _ = self.observe_cleaning(now, partition),
             Fact::Member(fact) => self.observe_member(now, fact),
             _ => {}
         }

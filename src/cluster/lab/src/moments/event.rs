@@ -1,5 +1,8 @@
 //! The events that can become moments.
 
+use super::{
+    batch::BatchEvent, call::CallEvent, compaction::CompactionEvent, position::PositionEvent, rebalance::RebalanceEvent,
+};
 use ottla_fact::{PartitionChange, TopicPartition};
 use ottla_view::moments::{Endpoint, Message, MomentFilter, MomentKind};
 use ottla_world::{ConnectionId, Pid, Time};
@@ -14,6 +17,8 @@ pub(super) struct Found {
     pub(super) messages: Vec<Message>,
     /// The connection and sender of its frame, if that has not arrived.
     pub(super) lost_on: Option<(ConnectionId, Endpoint)>,
+    /// The members whose `JoinGroup` requests are held at that time.
+    pub(super) joiners: Vec<Pid>,
 }
 
 /// A `Produce` request for one partition that reached a broker.
@@ -28,6 +33,9 @@ pub(super) struct Produce {
     pub(super) acks: i16,
     pub(super) is_retry: bool,
     pub(super) append: Append,
+    pub(super) partition_count: usize,
+    /// The keys of its records, if the step is about the partitioner and their murmur2 hashes lead to this partition.
+    pub(super) hashed_keys: Vec<String>,
 }
 
 /// What a broker did with a batch.
@@ -35,6 +43,8 @@ pub(super) struct Produce {
 pub(super) enum Append {
     /// It appended the batch at this offset.
     At(i64),
+    /// It appended the first batch of this producer ID.
+    NewProducer(i64),
     /// It appended a batch that its log already had.
     Duplicate,
     /// It recognized this sequence number.
@@ -76,6 +86,12 @@ pub(super) enum Event {
         count: u64,
     },
 
+    /// Followers that have every record fetched from the log end offset.
+    FetchHeld {
+        partition: TopicPartition,
+        followers: Vec<i32>,
+        offset: i64,
+    },
     Replicated {
         partition: TopicPartition,
         followers: Vec<i32>,
@@ -114,6 +130,8 @@ pub(super) enum Event {
 
     Fetched {
         pid: Pid,
+        /// `None` if the topic has only one.
+        partition: Option<i32>,
         first: i64,
         last: i64,
         count: u64,
@@ -145,6 +163,12 @@ pub(super) enum Event {
         pid: Pid,
         partitions: Vec<i32>,
     },
+
+    Batch(BatchEvent),
+    Call(CallEvent),
+    Compaction(CompactionEvent),
+    Position(PositionEvent),
+    Rebalance(RebalanceEvent),
 }
 
 impl Event {
@@ -156,7 +180,7 @@ impl Event {
             ProduceLost(_) | ResponseLost(_) | Rejected { .. } | TimedOut { .. } | GaveUp { .. } => None,
             RecordsLost(_) | Elected { lost: 1.., .. } => None,
             Produced(_) | Acknowledged { .. } => Some(MomentKind::Produce),
-            Replicated { .. } | FetchLost { .. } | Confirmed { .. } => Some(MomentKind::Replication),
+            FetchHeld { .. } | Replicated { .. } | FetchLost { .. } | Confirmed { .. } => Some(MomentKind::Replication),
             Heartbeats { .. } => Some(MomentKind::Heartbeats),
             SessionExpired { .. } | FollowerRemoved(_) | FollowerAdded(_) => Some(MomentKind::Isr),
             IsrChanged { .. } | Elected { .. } => Some(MomentKind::Isr),
@@ -164,10 +188,26 @@ impl Event {
             Charged { .. } => Some(MomentKind::Processing),
             Committed { .. } | Resumed { .. } => Some(MomentKind::Commit),
             Joining { .. } | MemberExpired { .. } | Assigned { .. } => Some(MomentKind::Group),
+            Batch(_) => Some(MomentKind::Batch),
+            Call(_) => Some(MomentKind::Call),
+            Compaction(_) => Some(MomentKind::Compaction),
+            Position(_) => Some(MomentKind::Position),
+            Rebalance(_) => Some(MomentKind::Rebalance),
         }
     }
 
     pub(super) fn is_chosen(&self, filter: &MomentFilter) -> bool {
-        self.kind().is_none_or(|kind| filter.has(kind))
+        match self {
+            Event::Produced(_) if filter.has(MomentKind::Append) || filter.has(MomentKind::Partitioner) => true,
+            Event::Rebalance(
+                RebalanceEvent::Joined { .. }
+                | RebalanceEvent::Left(_)
+                | RebalanceEvent::AssignedAlone(_)
+                | RebalanceEvent::Assigned { .. },
+            ) => filter.has_rebalance(),
+            // A rebalance has its own moment for the committed offsets.
+            Event::Committed { .. } | Event::Resumed { .. } if filter.has_rebalance() => false,
+            _ => self.kind().is_none_or(|kind| filter.has(kind)),
+        }
     }
 }

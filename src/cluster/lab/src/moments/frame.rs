@@ -52,6 +52,16 @@ impl Frame {
         Some(Frame { connection: *connection, from, to, has_arrived, request, response })
     }
 
+    /// Its two ends, if they are a client and a broker.
+    pub(super) fn client_and_broker(&self) -> Option<(Pid, i32)> {
+        match (self.from, self.to) {
+            (Endpoint::Program(pid), Endpoint::Broker(id)) | (Endpoint::Broker(id), Endpoint::Program(pid)) => {
+                Some((Pid(pid), id))
+            }
+            _ => None,
+        }
+    }
+
     /// The message that draws what this frame says about a partition.
     pub(super) fn message(&self, label: impl Into<String>, partition: &TopicPartition) -> Message {
         let kind = match (self.has_arrived, &self.request) {

@@ -3,12 +3,18 @@
 //! A [`MomentFinder`] runs a lab one instant at a time. It reads the frames and facts of each instant, and compares the state
 //! before and after it. It only observes, so a clone of the lab has the same moments as the lab itself will have.
 
+mod batch;
+mod call;
 mod caption;
+mod compaction;
 mod consume;
 mod controller;
+mod errors;
 mod event;
 mod frame;
+mod position;
 mod produce;
+mod rebalance;
 mod replication;
 mod select;
 mod state;
@@ -21,7 +27,7 @@ use ottla_collections::OrderedMap;
 use ottla_fact::{PartitionChange, TopicPartition};
 use ottla_view::{
     LabInput,
-    moments::{Message, MomentFilter, MomentView},
+    moments::{Message, MomentFilter, MomentKind, MomentView},
 };
 use ottla_world::{Fault, Pid, Signal, Time, TraceEvent};
 use state::State;
@@ -55,6 +61,13 @@ pub struct MomentFinder {
     /// The clients whose `OffsetCommit` has arrived, with their groups.
     committers: Vec<(Pid, String)>,
     fetch_offsets: OrderedMap<(Pid, TopicPartition), i64>,
+    /// The processes that were running at the start.
+    earlier_pids: Vec<Pid>,
+    /// The members whose `JoinGroup` requests the coordinator is holding.
+    joiners: Vec<Pid>,
+    followed_batch: batch::Followed,
+    /// The logs that a cleaner may compact in the instant that is being observed.
+    uncleaned: Vec<(TopicPartition, Vec<crate::LogRecord>)>,
 }
 
 /// The lab at the end of an instant.
@@ -79,6 +92,10 @@ impl MomentFinder {
             unannounced: Vec::new(),
             committers: Vec::new(),
             fetch_offsets: OrderedMap::new(),
+            earlier_pids: lab.world.processes().map(|info| info.pid).collect(),
+            joiners: Vec::new(),
+            followed_batch: batch::Followed::None,
+            uncleaned: Vec::new(),
         }
     }
 
@@ -91,12 +108,14 @@ impl MomentFinder {
     /// Runs the lab up to `until`. Returns false if the search has reached its limits before that.
     pub fn run_until(&mut self, lab: &mut Lab, until: Time) -> bool {
         while let Some(at) = lab.next_event_at().filter(|at| *at <= until) {
-            if self.found.len() >= MAX_EVENTS || self.instants >= MAX_INSTANTS {
+            if self.found.len() >= MAX_EVENTS || self.instants >= MAX_INSTANTS || self.followed_batch.is_done() {
                 return false;
             }
             self.instants += 1;
+            self.read_logs_before_cleaning(lab, at);
             let trace = lab.traced(|lab| lab.run_until(at));
-            if !trace.is_empty() {
+            // Adding a record to a batch leaves no trace.
+            if !trace.is_empty() || self.filter.has(MomentKind::Batch) {
                 self.observe(lab, &trace);
             }
         }
@@ -114,7 +133,8 @@ impl MomentFinder {
             moment.caption = caption::caption(&found.event, names);
             moment.wait = caption::wait(&found.event, names);
             moment.expired = timers::expired(&found, names);
-            moment.messages = found.messages;
+            moment.note = caption::note(&found.event);
+            moment.messages = rebalance::with_held_joins(found.messages, &found.joiners);
             previous_us = moment.at_us;
             moment
         };
@@ -128,6 +148,7 @@ impl MomentFinder {
             if let Some(frame) = kind.and_then(|kind| Frame::decode(lab, event, kind)) {
                 self.observe_frame(now, &frame);
             }
+            self.observe_call(now, event);
             match event {
                 TraceEvent::Delivered { from, to, .. } => self.observe_charge(now, *from, *to),
                 TraceEvent::Note { note, .. } => note.fact().into_iter().for_each(|fact| self.observe_fact(now, fact)),
@@ -137,6 +158,7 @@ impl MomentFinder {
         self.observe_producers(now);
         self.observe_leaders(now);
         self.observe_commits(now);
+        self.observe_batch(now);
         self.before = state;
     }
 
@@ -150,7 +172,10 @@ impl MomentFinder {
         self.observe_replication(now, frame);
         if frame.has_arrived {
             self.observe_heartbeat(now, frame);
+            self.observe_position(now, frame);
+            self.observe_rebalance(now, frame);
             self.observe_consumer(now, frame);
+            self.observe_error(now, frame);
         } else {
             self.found[known..].iter_mut().for_each(|found| found.lost_on = Some((frame.connection, frame.from)));
         }
@@ -179,9 +204,18 @@ impl MomentFinder {
     }
 
     fn add(&mut self, now: Now<'_>, event: Event, message: Option<Message>) {
+        self.add_at(now.lab.now(), event, Vec::from_iter(message));
+    }
+
+    /// Adds a decision. Its instant also has its effects, so it is shown with the state just before that instant.
+    fn add_decision(&mut self, now: Now<'_>, event: Event, messages: Vec<Message>) {
+        self.add_at(Time::from_micros(now.lab.now().as_micros().saturating_sub(1)), event, messages);
+    }
+
+    fn add_at(&mut self, at: Time, event: Event, messages: Vec<Message>) {
         if event.is_chosen(&self.filter) {
-            let (at, messages) = (now.lab.now(), Vec::from_iter(message));
-            self.found.push(Found { first_at: at, at, event, messages, lost_on: None });
+            let found = Found { first_at: at, at, event, messages, lost_on: None, joiners: self.joiners.clone() };
+            self.found.insert(self.found.partition_point(|other| other.at <= at), found);
         }
     }
 }

@@ -2,14 +2,16 @@
 
 use super::{
     MomentFinder, Now,
+    caption::{MAX_LISTED, plain},
     event::{Append, Event, Produce},
     frame::{Frame, add_records},
+    state::partition_count,
 };
 use crate::messages::msg;
 use bytes::Bytes;
 use ottla_fact::TopicPartition;
-use ottla_records::Batches;
-use ottla_view::moments::{Endpoint, MessageKind};
+use ottla_records::{Batch, Batches, Limits, murmur2, to_positive};
+use ottla_view::moments::{Endpoint, MessageKind, MomentKind};
 use ottla_wire::{ErrorCode, RequestKind, ResponseKind};
 use ottla_world::Pid;
 
@@ -43,7 +45,18 @@ impl MomentFinder {
         // A retry has the CRC of its first attempt.
         let (crc, key) = (batch.header.crc, (partition.topic.clone(), partition.partition));
         let is_retry = self.batch_crcs.contains(&crc) || self.earlier.sender_of(&key, crc).is_some();
-        let label = if is_retry { msg!(message_retry) } else { msg!(message_produce) };
+        let partition_count = partition_count(now.lab, &partition.topic);
+        let is_hashed = self.filter.has(MomentKind::Partitioner) && !is_retry;
+        let hashed_keys = is_hashed.then(|| hashed_keys(&batch, partition.partition, partition_count)).flatten();
+        let (id, sequence) = (batch.header.producer_id, batch.header.base_sequence);
+        let has_sequence = self.filter.has(MomentKind::Sequence) && sequence >= 0;
+        let request = if is_retry { msg!(message_retry) } else { msg!(message_produce) };
+        let label = match hashed_keys.as_deref() {
+            Some([key]) => msg!(message_hash, key, count = partition_count, partition = partition.partition),
+            Some(_) => msg!(message_hashes, count = partition_count, partition = partition.partition),
+            None if has_sequence => msg!(message_sequence, request, id, sequence),
+            None => request.to_owned(),
+        };
         let mut message = frame.message(label, &partition);
         add_records(&mut message, now.lab, &partition, Some(batches), 0);
         if !frame.has_arrived {
@@ -54,11 +67,26 @@ impl MomentFinder {
             [&self.before, now.state].map(|state| state.replica(broker, &partition).map_or(0, |it| it.log_end_offset));
         let append = match after > before {
             true if now.state.duplicated_records > self.before.duplicated_records => Append::Duplicate,
+            true if has_sequence && sequence == 0 && batch.header.producer_epoch == 0 => Append::NewProducer(id),
             true => Append::At(before),
-            false => Append::Nothing(batch.header.base_sequence),
+            false => Append::Nothing(sequence),
         };
         let (count, value) = (message.record_count, message.records.first().and_then(|record| record.value.clone()));
-        let produce = Produce { pid: Pid(pid), broker, partition, count, value, acks, is_retry, append };
+        let hashed_keys = hashed_keys.unwrap_or_default();
+        let produce = Produce {
+            pid: Pid(pid),
+            broker,
+            partition,
+            count,
+            value,
+            acks,
+            is_retry,
+            append,
+            partition_count,
+            hashed_keys,
+        };
+        self.observe_roll(now, &produce, &message);
+        self.observe_batch_request(now, &produce, &message);
         self.add(now, Event::Produced(produce), Some(message));
     }
 
@@ -86,7 +114,10 @@ impl MomentFinder {
         let mut message = frame.message(label, partition);
         let event = match (frame.has_arrived, is_success) {
             (false, _) => Event::ResponseLost(pid),
-            (true, true) => Event::Acknowledged { pid, offset, acks },
+            (true, true) => {
+                self.observe_batch_response(now, pid, offset, &message);
+                Event::Acknowledged { pid, offset, acks }
+            }
             (true, false) => {
                 message.kind = MessageKind::Error;
                 Event::Rejected { pid, broker, error: error.name(), is_retry }
@@ -108,4 +139,24 @@ impl MomentFinder {
             }
         }
     }
+}
+
+/// The distinct keys of a batch, if the Java producer's default partitioner maps all of them to `partition`, and a caption can
+/// quote them exactly.
+fn hashed_keys(batch: &Batch, partition: i32, partition_count: usize) -> Option<Vec<String>> {
+    let mut keys = Vec::new();
+    for record in batch.records(&Limits::default()).ok()? {
+        let key = record.key?;
+        if to_positive(murmur2(&key)).checked_rem(partition_count as i32)? != partition {
+            return None;
+        }
+        let key = String::from_utf8(key.to_vec()).ok().filter(|key| !key.trim().is_empty() && plain(key) == *key)?;
+        if !keys.contains(&key) {
+            keys.push(key);
+        }
+        if keys.len() > MAX_LISTED {
+            return None;
+        }
+    }
+    Some(keys)
 }

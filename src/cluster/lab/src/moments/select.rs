@@ -9,8 +9,18 @@ use super::{
 const MAX_MOMENTS: usize = 6;
 /// Events this close, in milliseconds, are concurrent: they are merged even if another one lies between them.
 const CONCURRENT_MS: u64 = 1;
+/// Group members that act within this many milliseconds share a moment.
+const SAME_ROUND_MS: u64 = 150;
 
-pub(super) fn select(events: Vec<Found>) -> Vec<Found> {
+pub(super) fn select(mut events: Vec<Found>) -> Vec<Found> {
+    let produced = events.iter().find_map(|found| match &found.event {
+        Event::Produced(produce) => Some(produce.partition.clone()),
+        _ => None,
+    });
+    events.retain(|found| match &found.event {
+        Event::FetchHeld { partition, .. } => produced.as_ref() == Some(partition),
+        _ => true,
+    });
     let mut moments: Vec<Found> = Vec::new();
     for found in events {
         if let Some(index) = merge_into(&mut moments, &found) {
@@ -31,7 +41,8 @@ pub(super) fn select(events: Vec<Found>) -> Vec<Found> {
 /// The events with the highest value are dropped first, starting with the last one.
 fn dispensability(event: &Event) -> u8 {
     match event {
-        Event::Assigned { .. } | Event::Joining { has_others: false, .. } => 3,
+        Event::Assigned { .. } | Event::Joining { has_others: false, .. } | Event::FetchHeld { .. } => 3,
+        Event::Rebalance(event) => event.dispensability(),
         Event::Confirmed { high_watermark: None, .. } => 2,
         Event::Heartbeats { .. } => 1,
         _ => 0,
@@ -41,6 +52,7 @@ fn dispensability(event: &Event) -> u8 {
 fn is_repetition(moments: &[Found], found: &Found) -> bool {
     moments.iter().any(|earlier| match (&earlier.event, &found.event) {
         (Event::Heartbeats { .. }, Event::Heartbeats { .. }) => true,
+        (Event::Rebalance(earlier), Event::Rebalance(event)) => event.repeats(earlier),
         _ => earlier.event == found.event && earlier.messages == found.messages,
     })
 }
@@ -48,13 +60,17 @@ fn is_repetition(moments: &[Found], found: &Found) -> bool {
 /// Adds an event to a recent moment, and returns that moment's index.
 fn merge_into(moments: &mut [Found], found: &Found) -> Option<usize> {
     let last = moments.len().checked_sub(1)?;
-    let is_parallel = matches!(found.event, Event::Replicated { .. } | Event::Confirmed { .. });
+    let is_parallel = matches!(found.event, Event::Replicated { .. } | Event::Confirmed { .. } | Event::Rebalance(_));
     for (index, moment) in moments.iter_mut().enumerate().rev() {
-        if index < last && !(is_parallel && found.at.millis_since(moment.at) < CONCURRENT_MS) {
+        let is_concurrent = is_parallel && found.at.millis_since(moment.at) < CONCURRENT_MS;
+        // The wait for a slower member is the cost of a rebalance, so it must not vanish in one moment.
+        let is_later_member =
+            matches!(found.event, Event::Rebalance(_)) && found.at.millis_since(moment.at) > SAME_ROUND_MS;
+        if (index < last && !is_concurrent) || is_later_member {
             return None;
         }
         if merge(&mut moment.event, &found.event) {
-            moment.at = found.at;
+            (moment.at, moment.joiners) = (found.at, found.joiners.clone());
             moment.messages.retain(|message| !found.messages.contains(message));
             moment.messages.extend(found.messages.iter().cloned());
             if let Event::Charged { pid, orders, .. } = &moment.event {
@@ -82,7 +98,9 @@ fn merge(event: &mut Event, later: &Event) -> bool {
             add_ids(followers, more);
             *high_watermark = advanced.or(*high_watermark);
         }
-        (FetchLost { followers }, FetchLost { followers: more }) => add_ids(followers, more),
+        (FetchLost { followers }, FetchLost { followers: more })
+        | (FetchHeld { followers, .. }, FetchHeld { followers: more, .. }) => add_ids(followers, more),
+        (Rebalance(event), Rebalance(later)) => return event.merge(later),
         (Heartbeats { brokers, .. }, Heartbeats { brokers: more, .. }) => add_ids(brokers, more),
         (Elected { leader, lost }, Elected { leader: other, lost: more }) if leader == other => *lost += more,
         (Charged { pid, orders, repeated }, Charged { pid: other, orders: more, repeated: again }) if pid == other => {
@@ -96,7 +114,7 @@ fn merge(event: &mut Event, later: &Event) -> bool {
 }
 
 /// Adds broker ids to a sorted list.
-fn add_ids(ids: &mut Vec<i32>, more: &[i32]) {
+pub(super) fn add_ids(ids: &mut Vec<i32>, more: &[i32]) {
     for id in more {
         if let Err(index) = ids.binary_search(id) {
             ids.insert(index, *id);

@@ -1,6 +1,7 @@
 //! The parts of a lab's state whose changes are events.
 
 use crate::{Lab, NodeKind, programs::is_program};
+use ottla_collections::OrderedSet;
 use ottla_fact::TopicPartition;
 use ottla_view::moments::MomentFilter;
 use ottla_wire::Uuid;
@@ -11,6 +12,8 @@ pub(super) struct State {
     pub(super) replicas: Vec<Replica>,
     pub(super) producers: Vec<ProducerState>,
     pub(super) commits: Vec<Commit>,
+    /// The partitions of the chosen topics that each group member owns, if the step is about a rebalance.
+    pub(super) owned: Vec<(Pid, i32)>,
     pub(super) ledger_entries: usize,
     pub(super) lost_records: u64,
     pub(super) duplicated_records: u64,
@@ -25,6 +28,8 @@ pub(super) struct Replica {
     pub(super) is_leader: bool,
     pub(super) high_watermark: i64,
     pub(super) log_end_offset: i64,
+    /// The base offset of the active segment.
+    pub(super) active_segment: i64,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -61,14 +66,20 @@ impl State {
                     is_leader: marks.is_leader,
                     high_watermark: marks.high_watermark,
                     log_end_offset: marks.log_end_offset,
+                    active_segment: marks.log.segments().last().map_or(0, |segment| segment.base_offset),
                 });
             }
             for (group, (topic, partition), offset) in broker.committed_offsets() {
-                if filter.has_topic(topic) {
+                if filter.has_topic(topic) && filter.has_group(group) {
                     let partition = TopicPartition::new(topic, *partition);
                     state.commits.push(Commit { group: group.to_owned(), partition, offset });
                 }
             }
+        }
+        if filter.has_rebalance() {
+            let spans = lab.activity.members().assignment_spans().iter();
+            let open = spans.filter(|span| span.to.is_none() && filter.has_topic(&span.topic));
+            state.owned = open.map(|span| (span.pid, span.partition)).collect();
         }
         state.lost_records = topics.iter().map(|topic| lab.ledger().lost_in(topic)).sum();
         state.duplicated_records = topics.iter().map(|topic| lab.ledger().duplicated_in(topic)).sum();
@@ -77,6 +88,15 @@ impl State {
 
     pub(super) fn replica(&self, broker: i32, partition: &TopicPartition) -> Option<&Replica> {
         self.replicas.iter().find(|replica| replica.broker == broker && replica.partition == *partition)
+    }
+
+    pub(super) fn leaders(&self) -> impl Iterator<Item = &Replica> {
+        self.replicas.iter().filter(|replica| replica.is_leader)
+    }
+
+    pub(super) fn partitions_of(&self, member: Pid) -> Vec<i32> {
+        let owned = self.owned.iter().filter(|(pid, _)| *pid == member).map(|(_, partition)| *partition);
+        OrderedSet::from_iter(owned).into_iter().collect()
     }
 
     /// The partition that a frame names by its topic's ID or name, if that topic is chosen.
@@ -90,6 +110,10 @@ impl State {
         let earlier = before.replica(broker, partition)?.high_watermark;
         Some(self.replica(broker, partition)?.high_watermark).filter(|offset| *offset > earlier)
     }
+}
+
+pub(super) fn partition_count(lab: &Lab, topic: &str) -> usize {
+    crate::views::metadata(lab).and_then(|image| Some(image.topic(topic)?.partitions.len())).unwrap_or(1)
 }
 
 fn producers(lab: &Lab) -> Vec<ProducerState> {

@@ -2,7 +2,9 @@
 
 use super::{
     ClientNames,
+    batch::BatchEvent,
     caption::{commas, name, plain},
+    compaction::CompactionEvent,
     event::{Event, Found},
     state::State,
 };
@@ -29,7 +31,20 @@ pub fn timer_cards(lab: &Lab, filter: &MomentFilter, names: ClientNames<'_>) -> 
     if filter.has(MomentKind::FollowerLag) {
         cards.extend(leader_card(lab, &state));
     }
-    if filter.has(MomentKind::Group) || filter.has(MomentKind::Commit) {
+    if filter.has(MomentKind::Sequence) {
+        cards.extend(sequence_card(lab, &state));
+    }
+    if filter.has(MomentKind::Compaction) {
+        cards.push(super::compaction::cleaner_card(lab, &state));
+    }
+    if filter.has(MomentKind::Batch) {
+        cards.extend(
+            state.producers.iter().map(|producer| card(Endpoint::Program(producer.pid.0), "linger.ms", Vec::new())),
+        );
+    }
+    if filter.has_rebalance() {
+        cards.extend(super::rebalance::cards(lab, filter, names));
+    } else if filter.has(MomentKind::Group) || filter.has(MomentKind::Commit) {
         cards.push(coordinator_card(lab, filter, &state, names));
     }
     for producer in state.producers.iter().filter(|_| filter.has(MomentKind::RequestTimeout)) {
@@ -47,19 +62,27 @@ pub(super) fn expired(found: &Found, names: ClientNames<'_>) -> Option<(Endpoint
             let client = pid.map_or_else(|| msg!(timer_member).to_owned(), |pid| name(pid, names));
             (Endpoint::Coordinator, msg!(timer_removed, client), timeout_ms)
         }
+        Event::Batch(BatchEvent::Lingered { pid, linger_ms, .. }) => {
+            (Endpoint::Program(pid.0), String::new(), linger_ms)
+        }
+        Event::Compaction(CompactionEvent::Scanned { backoff_ms, .. }) => {
+            (Endpoint::Cleaner, msg!(timer_cleaning).to_owned(), backoff_ms)
+        }
         _ => return None,
     };
-    Some((owner, timer(label, timeout_ms, Some(found.at), true)))
+    // The expiry of a periodic timer is no failure.
+    let is_stalled = matches!(found.event, Event::TimedOut { .. } | Event::MemberExpired { .. });
+    Some((owner, timer(label, timeout_ms, Some(found.at), is_stalled)))
 }
 
-fn timer(label: String, timeout_ms: u64, deadline: Option<Time>, is_stalled: bool) -> Timer {
+pub(super) fn timer(label: String, timeout_ms: u64, deadline: Option<Time>, is_stalled: bool) -> Timer {
     let mut timer = Timer::default();
     (timer.label, timer.timeout_ms) = (label, timeout_ms);
     (timer.deadline_us, timer.is_stalled) = (deadline.map(Time::as_micros), is_stalled && deadline.is_some());
     timer
 }
 
-fn card(owner: Endpoint, setting: &str, timers: Vec<Timer>) -> TimerCard {
+pub(super) fn card(owner: Endpoint, setting: &str, timers: Vec<Timer>) -> TimerCard {
     let mut card = TimerCard::default();
     (card.owner, card.setting, card.timers) = (owner, setting.to_owned(), timers);
     card
@@ -88,7 +111,12 @@ fn controller_card(lab: &Lab, filter: &MomentFilter) -> TimerCard {
         let session_timer = |(broker, session): (&i32, &BrokerHeartbeat)| {
             let deadline = Some(session.last_contact.plus_millis(timeout_ms));
             let label = if session.fenced { msg!(timer_fenced, broker) } else { msg!(timer_broker, broker) };
-            timer(label, timeout_ms, deadline.filter(|at| !session.fenced || *at <= lab.now()), is_silent(lab, *broker))
+            timer(
+                label,
+                timeout_ms,
+                deadline.filter(|at| !session.fenced || *at <= lab.now()),
+                session.fenced || is_silent(lab, *broker),
+            )
         };
         card.setting = "broker.session.timeout.ms".to_owned();
         card.timers = sessions.brokers().iter().map(session_timer).collect();
@@ -126,6 +154,19 @@ fn leader_card(lab: &Lab, state: &State) -> Option<TimerCard> {
         timer(label, timeout_ms, deadline, true)
     });
     Some(card(Endpoint::Broker(id), FOLLOWER_LAG, timers.collect()))
+}
+
+/// The last sequence numbers that the first chosen partition's leader has stored.
+fn sequence_card(lab: &Lab, state: &State) -> Option<TimerCard> {
+    let leader = state.leaders().next()?;
+    let broker = lab.cluster.broker(&lab.world, leader.broker)?;
+    let producers = broker.replica_marks(&leader.partition.topic, leader.partition.partition)?.log.producers();
+    let notes =
+        producers.producers().map(|it| msg!(timer_note_sequence, id = it.producer_id, sequence = it.last_sequence()));
+    let mut card = card(Endpoint::Broker(leader.broker), "", Vec::new());
+    card.notes = notes.collect();
+    card.notes.drain(..card.notes.len().saturating_sub(MAX_NOTES));
+    Some(card)
 }
 
 fn coordinator_card(lab: &Lab, filter: &MomentFilter, state: &State, names: ClientNames<'_>) -> TimerCard {

@@ -83,7 +83,7 @@ impl Lab {
         all
     }
 
-    fn leader_view(&self, topic: &str, partition: i32) -> Option<(i32, PartitionView)> {
+    pub(super) fn leader_view(&self, topic: &str, partition: i32) -> Option<(i32, PartitionView)> {
         let leader = topics::metadata(self)?.partition(topic, partition).filter(|state| state.has_leader())?.leader;
         let view = self.cluster.broker(&self.world, leader)?.view();
         let is_leader =

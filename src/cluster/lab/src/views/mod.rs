@@ -1,6 +1,7 @@
 //! Read-only views of a lab, for the UI, lessons and tests. They show the nodes' state, the contents of their disks and
 //! the frames that were sent.
 
+mod batches;
 mod clients;
 mod detail;
 mod groups;
@@ -8,6 +9,7 @@ mod log;
 mod networks;
 mod offline;
 mod order_ledger;
+mod removed;
 mod replica;
 mod schemas;
 mod search;
@@ -63,6 +65,7 @@ impl Lab {
     fn diagram_of(&self, view: LabView) -> DiagramView {
         let mut view = DiagramView::from(view);
         view.version = self.cluster.version().to_string();
+        view.removed = removed::records(self, &view.lab);
         view.exited = self.programs.exited().to_vec();
         view.changed = self.activity.changed_elements().map(str::to_owned).collect();
         if let Some(image) = topics::metadata(self) {

@@ -58,12 +58,12 @@ fn adding_an_experiment_does_not_outdate_saved_progress() {
 #[test]
 fn each_figure_shows_what_its_totals_count() {
     for (id, values, measures, cells) in [
-        ("offsets", &["0", "1"][..], "2 3 9", "fssa ffa ffffa"),
+        ("offsets", &["0", "1"][..], "2 3 9", "fssa fffa fffa"),
         ("acks", &["1", "2", "7"], "10 3 0", "++++++++++ ffffhhh ssssaaasss ssssaaasss"),
         ("acks", &["0", "2", "5"], "10 1 0", "++++++++++ ffffh ssssasssss ssssasssss"),
         ("acks", &["all", "3", "7"], "4 0 6", "++++------ fffff ssss ssss"),
         ("at-least-once", &["before", "no", "2"], "6 2 0 0", "f sshhssss"),
-        ("at-least-once", &["after", "no", "6"], "6 0 2 0", "f ssssnnss"),
+        ("at-least-once", &["after", "no", "6"], "6 0 2 0", "f ssssddss"),
         ("isr", &["8000", "16"], "11 5 1", "h++ s s sas"),
         ("retention", &["5500", "8000"], "6 4 12", "aaaaaannnnssssssss"),
         ("streams-late-records", &["3"], "2 2 14", "++++++++++++ ssnnhh ssssss"),
@@ -84,9 +84,9 @@ fn a_figure_that_would_omit_records_is_refused() {
         experiment.script = experiment.script.replace("--count 9", &format!("--count {count}"));
         ExperimentRunner::new(experiment).run(&[0, 0])
     };
-    // Four of every nine records go to the last partition.
-    assert!(tones(&run(72).unwrap()).ends_with(&format!(" {}a", "f".repeat(32))));
-    assert!(run(81).unwrap_err().to_string().contains("at most 32 records per partition"));
+    // Each of the three partitions gets a third of the records.
+    assert!(tones(&run(96).unwrap()).ends_with(&format!(" {}a", "f".repeat(32))));
+    assert!(run(99).unwrap_err().to_string().contains("at most 32 records per partition"));
 }
 
 #[test]

@@ -39,7 +39,10 @@ impl Marks {
             distinct(cells.filter_map(|cell| cell.value.as_ref()).filter(|value| !self.values.contains(value)));
         let free_slots = MAX_KEYS.saturating_sub(self.keys.len());
         let is_new = |key: &String| free_slots > 0 && !self.keys.contains_key(key);
-        let keyed = leaders.flat_map(|replica| &replica.cells).filter(|cell| cell.key.as_ref().is_some_and(is_new));
+        let removed = snapshot.removed.iter().rev().map(|(_, cell)| cell);
+        let keyed = removed
+            .chain(leaders.flat_map(|replica| &replica.cells))
+            .filter(|cell| cell.key.as_ref().is_some_and(is_new));
         // After a reload, all keys appear at once. Their timestamps give them the colours that they had.
         let keyed = sorted_by(keyed, |a, b| a.timestamp_ms > b.timestamp_ms);
         let keys: Vec<&String> = keyed.into_iter().filter_map(|cell| cell.key.as_ref()).collect();

@@ -74,6 +74,10 @@ pub struct ClusterSnapshot {
     pub live: Shared<Option<LiveDiagram>>,
     /// The open step's moments and timers.
     pub moments: Shared<Option<ottla_view::moments::MomentsView>>,
+    /// The records that were in the gaps of the logs, each with its partition's name.
+    pub removed: Shared<Vec<(String, ottla_view::RecordCell)>>,
+    /// The open and stored batches, if the lesson draws them.
+    pub batches: Shared<Vec<ottla_view::batches::PartitionBatches>>,
     /// Key colours and consumer letters.
     pub marks: Shared<Marks>,
 }
@@ -88,6 +92,8 @@ impl ClusterSnapshot {
         self.version.update(diagram.version);
         self.live.update(diagram.live);
         self.moments.update(diagram.moments);
+        self.removed.update(diagram.removed);
+        self.batches.update(diagram.batches);
         let view = diagram.lab;
         self.now_us = view.now_us;
         self.wall_ms = view.wall_ms;

@@ -58,7 +58,9 @@ impl State {
         if std::mem::replace(&mut self.moments.watched_step, step) == step {
             return Vec::new();
         }
-        let filter = MomentFilter::new(kinds, self.steps.scene(self.step()).map_or(&[], |scene| &scene.topics));
+        let scene = self.steps.scene(self.step()).cloned().unwrap_or_default();
+        let mut filter = MomentFilter::new(kinds, &scene.topics);
+        filter.groups = scene.groups;
         let is_manual = cfg!(target_arch = "wasm32") && crate::dom::reduced_motion();
         // The end of a slowdown changes the speed, which would end the pacing.
         let mut effects = self.end_slowdown();

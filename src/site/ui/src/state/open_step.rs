@@ -1,7 +1,7 @@
 //! What the dock (the panel below the lesson's text) offers for the open step. The engine decides the step's phase; the
 //! page adds the predictions, whose answers it stores.
 
-use super::{Effect, State, action::Action, apply::engine, timeline::TimelineAction};
+use super::{Effect, State, action::Action, apply::engine};
 use crate::{
     model::steps::{Piece, Step},
     protocol::{self, ClockRequest, MomentRequest, StepResult},
@@ -10,9 +10,6 @@ use ottla_prose::{Block, CommandHint};
 
 /// "Skip to the result" advances time in slices of this many milliseconds, so that it stops close to the result.
 const SKIP_MS: u32 = 500;
-/// "Watch again" is offered if an event occurred more than this long after the last input, in microseconds. The replay
-/// starts this long before that input.
-const MIN_REPLAY_US: u64 = 1_000_000;
 
 /// What the open step needs next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,8 +35,6 @@ pub enum StepAction {
     ShowSolution(u32),
     /// Advances time until the step stops waiting.
     Skip,
-    /// Replays the run from shortly before its last input.
-    WatchAgain,
     /// Highlights the diagram element or output line that the step's piece with this index refers to.
     MarkSentence(usize),
     /// Opens or closes the experiment of a finished lesson.
@@ -131,14 +126,6 @@ impl State {
         self.missed_steps.iter().find(|(step, _)| is_open && *step as usize == self.step()).map(|(_, why)| why.as_str())
     }
 
-    /// The time of the last input, if the cluster reacted to it so slowly that a learner may want to see that again.
-    pub fn replayable_input_us(&self) -> Option<u64> {
-        let (at_us, _) = self.timeline.user_inputs().next_back()?;
-        let has_task = self.open_step()?.pieces.iter().any(Piece::is_task);
-        let has_later_event = self.timeline.marks.last().is_some_and(|mark| mark.at_us > at_us + MIN_REPLAY_US);
-        (has_task && has_later_event && !self.has_moments() && self.timeline.rewind.is_none()).then_some(at_us)
-    }
-
     pub(super) fn step_action(&mut self, action: StepAction) -> Vec<Effect> {
         match action {
             StepAction::SelectAnswer(question, answer) => self.step_state.selected_answer = Some((question, answer)),
@@ -150,12 +137,6 @@ impl State {
                 if self.is_at_moment() {
                     return vec![engine(MomentRequest::SkipMoments)];
                 }
-            }
-            StepAction::WatchAgain => {
-                let Some(at_us) = self.replayable_input_us() else { return Vec::new() };
-                let mut effects = self.timeline_action(TimelineAction::Seek(at_us.saturating_sub(MIN_REPLAY_US)));
-                effects.push(engine(self.play(true)));
-                return effects;
             }
             StepAction::MarkSentence(piece) => {
                 self.step_state.chosen_sentence =

@@ -67,9 +67,9 @@ fn time_pauses_at_a_prediction_until_it_is_answered() {
 
 #[test]
 fn a_question_of_the_next_step_lets_a_command_finish() {
-    let mut engine = Engine::open(Some("rebalance"), None).unwrap();
+    let mut engine = Engine::open(Some("on-call-1"), None).unwrap();
     engine.handle_request(&LessonRequest::Begin { step: 0 }.into());
-    let describe = "kafka-consumer-groups.sh --bootstrap-server localhost:9092 --describe --group eager --state";
+    let describe = "kafka-topics.sh --bootstrap-server localhost:9092 --describe --under-replicated-partitions";
     type_line(&mut engine, &format!("for n in 1 2 3; do {describe}; sleep 10; done"));
     let (reason, seconds) = run_until_paused(&mut engine);
     assert_eq!(reason, PauseReason::Answer(0));

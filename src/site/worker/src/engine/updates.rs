@@ -103,6 +103,11 @@ impl Engine {
     pub(super) fn diagram(&self, lab: &Lab, session: Option<&Session>) -> DiagramView {
         let mut view = lab.diagram(&self.watched_partitions);
         view.actors = session.filter(|_| !self.is_outdated()).map(|session| session.actors(lab)).unwrap_or_default();
+        for topic in &view.lab.topics {
+            if !topic.internal && session.is_some_and(|session| session.definition().draws_batches_of(&topic.name)) {
+                view.batches.push(lab.batches(&topic.name, 0));
+            }
+        }
         view
     }
 

@@ -312,9 +312,6 @@ fn tick(shared: &Shared) {
     host.last_tick_ms = now;
     let elapsed_us = if host.save_queue.is_behind() { 0 } else { elapsed_us };
     let Some(engine) = &mut host.engine else { return };
-    if engine.awaits_moments() && handover::has_chunk() {
-        engine.enable_moments();
-    }
     let messages = advance(engine, elapsed_us);
     engine.report_memory(core::arch::wasm32::memory_size::<0>() * PAGE_BYTES);
     handover::record_call(Call::Advance(elapsed_us));

@@ -108,14 +108,14 @@ pub(super) fn deliveries(input: FigureInput<'_>) -> Option<Figure> {
             0 => cell(Tone::Harm).with_note(msg!(experiment_lost)),
             1 if is_ignored => cell(Tone::Solid).with_note(msg!(experiment_ignored)),
             1 => cell(Tone::Solid),
-            _ => cell(Tone::Notable).with_note(msg!(experiment_duplicate)),
+            _ => cell(Tone::Duplicate).with_note(msg!(experiment_duplicate)),
         }
     };
     let charged = FigureRow::new(msg!(experiment_ledger), (0..length).map(charges));
     let totals = vec![
         ("once", count(charged.starts_with_tone(Tone::Solid))),
         ("lost", count(charged.starts_with_tone(Tone::Harm))),
-        ("repeated", count(charged.starts_with_tone(Tone::Notable))),
+        ("repeated", count(charged.starts_with_tone(Tone::Duplicate))),
     ];
     let restarts = consumers.iter().copied().enumerate().skip(1).map(consumer);
     Some(Figure {

@@ -2,11 +2,19 @@
 
 use super::{Figure, FigureCell, FigureInput, FigureRow, MAX_COLUMNS, Tone, count, seconds};
 use crate::messages::msg;
-use ottla_collections::OrderedSet;
+use ottla_collections::{OrderedSet, StableSort};
 use ottla_lab::protocol::{PartitionRow, RecordCell};
 
 /// Each partition's records, with the consumed ones highlighted.
 pub(super) fn offsets(input: FigureInput<'_>) -> Option<Figure> {
+    let mut records = Vec::from_iter(input.acknowledged());
+    records.stable_sort_by_key(|record| record.timestamp_ms);
+    let mut keys = Vec::new();
+    for key in records.into_iter().filter_map(|record| record.key.as_ref()) {
+        if !keys.contains(&key) {
+            keys.push(key);
+        }
+    }
     let row = |partition: &PartitionRow| {
         let log = input.log(partition.leader?, partition.partition)?;
         let cell = |record: &RecordCell| {
@@ -15,8 +23,9 @@ pub(super) fn offsets(input: FigureInput<'_>) -> Option<Figure> {
                 .any(|observed| (observed.partition, observed.offset) == (log.partition, record.offset));
             let tone = if is_consumed { Tone::Solid } else { Tone::Faded };
             let cell = FigureCell::column(record.offset as u32, tone, record.value.clone().unwrap_or_default());
-            let consumed = FigureCell { actor: Some(input.actor(0)), ..cell.clone() };
-            if is_consumed { consumed.with_note(msg!(experiment_consumed)) } else { cell }
+            let key = keys.iter().position(|key| record.key.as_ref() == Some(key)).map(|rank| rank as u32);
+            let cell = FigureCell { key, ..cell };
+            if is_consumed { cell.with_note(msg!(experiment_consumed)) } else { cell }
         };
         let end = FigureCell::column(log.log_end_offset as u32, Tone::Absent, msg!(experiment_log_end));
         let title = msg!(experiment_partition, partition = log.partition);

@@ -83,6 +83,8 @@ struct FigureCell {
     note: String,
     /// The actor whose colour it has.
     actor: Option<String>,
+    /// The rank of its record's key in the order of appearance, if it has that key's colour.
+    key: Option<u32>,
 }
 
 /// The style of a cell.
@@ -98,6 +100,8 @@ enum Tone {
     Absent,
     /// A hatched tile.
     Harm,
+    /// A record that was processed more than once.
+    Duplicate,
     /// A tile that is unusual but does no harm.
     Notable,
     /// Text about a success, without a tile.
@@ -151,7 +155,7 @@ impl FigureRow {
 
 impl FigureCell {
     fn span(from: u32, to: u32, tone: Tone, text: impl Into<String>) -> FigureCell {
-        FigureCell { from, to, tone, text: text.into(), note: String::new(), actor: None }
+        FigureCell { from, to, tone, text: text.into(), note: String::new(), actor: None, key: None }
     }
 
     fn column(column: u32, tone: Tone, text: impl Into<String>) -> FigureCell {

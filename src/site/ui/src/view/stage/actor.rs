@@ -16,7 +16,7 @@ use crate::{
     state::Inspected,
     view::kit::with_names,
 };
-use ottla_prose::{Actor, ActorRole, Coloring, Term};
+use ottla_prose::{Actor, ActorRole, Coloring, Figure, Term};
 use ottla_view::{ActorCard, ClientCard, RecordCell};
 use yew::prelude::*;
 
@@ -31,6 +31,8 @@ const CARD_PADDING: f64 = 42.0;
 const MAX_CARD_WIDTH: f64 = 820.0;
 /// The room for records in the card of a group member. Five such cards fit in a row.
 const MEMBER_AREA: RecordArea = RecordArea { width: 128.0, has_two_rows: false };
+/// The same in the scene `group`, whose cards are in a column.
+const TIED_MEMBER_AREA: RecordArea = RecordArea { width: 270.0, has_two_rows: false };
 
 /// The room for received records in a card.
 #[derive(Clone, Copy)]
@@ -143,6 +145,8 @@ pub fn state_badge(cx: &SceneContext<'_>, actor_view: ActorView<'_>, has_run: bo
         Some(_) if !has_run && actor_view.card.topics.is_empty() && actor_view.actor.role == ActorRole::Consumer => {
             ("is-bad", msg!(actor_down))
         }
+        // A caller's request may have failed, but it has not run a Kafka client yet.
+        _ if !has_run && actor_view.card.responses.iter().any(Option::is_some) => ("", msg!(actor_not_started)),
         _ if !has_run && (actor_view.card.exit.is_none() || !actor_view.card.topics.is_empty()) => {
             ("", msg!(actor_not_started))
         }
@@ -199,6 +203,7 @@ pub fn card(cx: &SceneContext<'_>, actor_view: ActorView<'_>, topic: &str, cards
                 if lacks_commit(cx, actor_view) { <b class="actor-line">{ msg!(actor_no_commit) }</b> }
             } else {
                 { received_summary(cx, actor_view, client.map(|client| (client, topic)), area) }
+                { super::timers::of_client(cx, pid) }
                 { for client.map(|client| fetch_sources(cx, client, Some(topic))) }
                 if lacks_commit(cx, actor_view) { <b class="actor-line">{ msg!(actor_no_commit) }</b> }
             }
@@ -233,7 +238,11 @@ fn inactive_label(actor_view: ActorView<'_>, has_run: bool) -> Html {
 fn sent_summary(cx: &SceneContext<'_>, actor_view: ActorView<'_>, is_waiting: bool) -> Html {
     let card = actor_view.card;
     let Some((value, is_acknowledged)) = card.last_sent.as_ref().filter(|_| cx.shows_term(Term::Acks)) else {
-        return html! { <span class="actor-line">{ msg!(actor_sent, count = card.records, shown = abbreviate(card.records)) }</span> };
+        // A moment can show a record in the log before its acknowledgement.
+        let clients = cx.clients().filter(|client| cx.moments().is_some() && card.pids.contains(&client.pid));
+        let partitions = clients.flat_map(|client| &client.producer).flat_map(|producer| &producer.partitions);
+        let count = card.records + partitions.map(|row| row.in_flight).sum::<u64>();
+        return html! { <span class="actor-line">{ msg!(actor_sent, count, shown = abbreviate(count)) }</span> };
     };
     let (class, status) = match card.acks.as_deref() {
         Some("0") => ("", msg!(actor_unanswered)),
@@ -253,10 +262,11 @@ fn assignment_summary(cx: &SceneContext<'_>, actor_view: ActorView<'_>, client: 
             .any(|cell| (cell.offset, &cell.key) == (record.offset, &record.key))
     };
     let records: Vec<RecordCell> = actor_view.card.received.iter().filter(is_assigned).cloned().collect();
+    let area = if cx.staging.figure == Some(Figure::Group) { TIED_MEMBER_AREA } else { MEMBER_AREA };
     html! {
         <>
             <span class="actor-line">{ assignment(cx, client, Some(topic)) }</span>
-            if !is_idle(cx, client) { { newest_records(cx, &records, actor_view.card.records, MEMBER_AREA) } }
+            if !is_idle(cx, client) { { newest_records(cx, &records, actor_view.card.records, area) } }
         </>
     }
 }

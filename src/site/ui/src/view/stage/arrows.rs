@@ -1,7 +1,10 @@
 //! The arrows from producers into a topic, and from the topic to its consumers. They are measured from the
 //! rendered elements.
 
-use crate::model::decimal::round;
+use crate::model::{
+    decimal::round,
+    wire::{Area, tie_path},
+};
 use crate::{dom::query_all, messages::msg};
 use web_sys::Element;
 use yew::prelude::*;
@@ -15,12 +18,25 @@ pub struct ArrowsProps {
     /// Counts the renders of the diagram. Any render can move elements, even while time is paused, so each one triggers
     /// a new measurement.
     pub render: u64,
+    /// The lines from partitions to group members.
+    pub ties: Vec<Tie>,
+}
+
+/// A partition and the process that consumes it.
+#[derive(Clone, PartialEq)]
+pub struct Tie {
+    /// The partition, such as `orders-0`.
+    pub lane: String,
+    /// The consumer's process id.
+    pub pid: u32,
+    /// The CSS class of the consumer's colour.
+    pub hue: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Arrow {
     pub(super) path: String,
-    pub(super) class: Option<&'static str>,
+    pub(super) class: Classes,
 }
 
 /// The overlay with the arrows.
@@ -29,17 +45,30 @@ pub fn Arrows(props: &ArrowsProps) -> Html {
     let layer = use_node_ref();
     let arrows = use_state_eq(Vec::<Arrow>::new);
     {
-        let (layer, arrows) = (layer.clone(), arrows.clone());
-        use_effect_with(props.render, move |_| arrows.set(measure_arrows(&layer).unwrap_or_default()));
+        let (layer, arrows, ties) = (layer.clone(), arrows.clone(), props.ties.clone());
+        use_effect_with(props.render, move |_| arrows.set(measure_arrows(&layer, &ties).unwrap_or_default()));
     }
     html! {
         <svg class="ways" ref={layer} aria-hidden="true"><title>{ msg!(diagram_arrows) }</title>
-            { for arrows.iter().map(|arrow| html! { <path class={arrow.class} d={arrow.path.clone()} /> }) }
+            { for arrows.iter().map(|arrow| html! { <path class={arrow.class.clone()} d={arrow.path.clone()} /> }) }
         </svg>
     }
 }
 
-fn measure_arrows(layer: &NodeRef) -> Option<Vec<Arrow>> {
+/// An element's box, relative to `layer`.
+pub(super) fn area(layer: &Element, element: &Element) -> Area {
+    let (corner, area) = (layer.get_bounding_client_rect(), element.get_bounding_client_rect());
+    let (left, top) = (area.left() - corner.left(), area.top() - corner.top());
+    Area { left, top, right: left + area.width(), bottom: top + area.height() }
+}
+
+fn measure_tie(layer: &Element, diagram: &Element, tie: &Tie) -> Option<Arrow> {
+    let find = |selector: String| Some(area(layer, query_all(diagram, &selector).first()?));
+    let (lane, member) = (find(format!("[data-lane='{}']", tie.lane))?, find(format!("[data-pid='{}']", tie.pid))?);
+    Some(Arrow { path: tie_path(lane, member), class: classes!("tie", tie.hue.clone()) })
+}
+
+fn measure_arrows(layer: &NodeRef, ties: &[Tie]) -> Option<Vec<Arrow>> {
     let layer: Element = layer.cast()?;
     let diagram = layer.parent_element()?;
     let corner = layer.get_bounding_client_rect();
@@ -49,12 +78,13 @@ fn measure_arrows(layer: &NodeRef) -> Option<Vec<Arrow>> {
         (area.left() + area.width() / 2.0 - corner.left(), area.top() - corner.top(), area.bottom() - corner.top())
     };
     let mut arrows = super::connections::arrows(&diagram, &layer);
+    arrows.extend(ties.iter().filter_map(|tie| measure_tie(&layer, &diagram, tie)));
     // The arrows to consumers all start at one point, so that no consumer seems to feed another or to belong to one producer.
     let mut draw = |(x, y): (f64, f64), (to_x, to_y): (f64, f64), is_waiting: bool| {
         if to_y - y > MIN_LENGTH {
             let [x, from, bend, to_x, to] = [x, y, y + (to_y - y) * 0.4, to_x, to_y - 3.0].map(round);
             let path = format!("M{x} {from}V{bend}H{to_x}V{to}m-4 -5l4 5l4 -5");
-            arrows.push(Arrow { path, class: is_waiting.then_some("is-waiting") });
+            arrows.push(Arrow { path, class: classes!(is_waiting.then_some("is-waiting")) });
         }
     };
     let frame = query_all(&diagram, ".topic-frame").first().map(&measure);

@@ -15,7 +15,8 @@ fn card(cx: &SceneContext<'_>, actor_view: ActorView<'_>, caption: &str) -> Html
     let is_service = actor_view.actor.role == ActorRole::Consumer;
     let is_down = is_service && actor_view.card.exit.is_some();
     html! {
-        <div class={classes!("program", "is-actor", is_down.then_some("is-down"))} data-place={actor_view.actor.place()}>
+        <div class={classes!("program", "is-actor", is_down.then_some("is-down"))} data-place={actor_view.actor.place()}
+            data-pid={actor_view.card.pids.last().map(u32::to_string)} data-server={is_service.then_some("ledger")}>
             <span class="actor-head">
                 { actor_view.chip() }
                 if is_down {

@@ -43,7 +43,7 @@ pub(super) fn arrows(diagram: &Element, layer: &Element) -> Vec<Arrow> {
         };
         let gap = if has_failed { 6.0 } else { 1.0 };
         let [x, y, turn, to_x, to_y] = [x, y, turn, to_x - direction * gap, to_y].map(round);
-        let class = Some(if has_failed { "is-failed" } else { "is-reached" });
+        let class = yew::classes!(if has_failed { "is-failed" } else { "is-reached" });
         Some(Arrow { path: format!("M{x} {y}H{turn}V{to_y}H{to_x}{end}"), class })
     };
     query_all(diagram, "[data-to]").iter().filter_map(arrow).collect()

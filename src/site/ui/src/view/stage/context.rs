@@ -44,6 +44,8 @@ pub struct SceneContext<'a> {
     pub open_lane: Option<&'a str>,
     /// Whether the scene leaves room for requests and responses. All steps of a lesson with moments do, so that nothing moves.
     pub has_room_for_messages: bool,
+    /// The size of every record in the topic that is being drawn, if they can all have the same.
+    pub slot: Option<super::columns::Slot>,
 }
 
 impl<'a> SceneContext<'a> {

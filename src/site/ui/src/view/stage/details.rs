@@ -51,6 +51,7 @@ pub fn Details(props: &DetailsProps) -> Html {
         is_overview: false,
         open_lane: None,
         has_room_for_messages: false,
+        slot: None,
     };
     let program =
         |pid: u32| props.snapshot.clients.iter().find(|card| card.pid == pid).map(|card| super::kit::client_name(card));

@@ -4,46 +4,28 @@
 
 use super::{
     SceneContext,
-    kit::{RecordStyle, flag, inspect, large_size, node_icon, partition_name, record_tile, record_width},
+    columns::{Column, Slot, columns, fit, room},
+    kit::{flag, inspect, node_icon, partition_name},
     latest,
     program::{consumers, producers},
     real_clients,
     replicas::{has_lost_record, replicas},
     sequence,
 };
-use crate::model::order::{distinct, sorted_by};
+use crate::model::order::distinct;
 use crate::{
     messages::msg,
     model::{
         marks::is_consumer,
-        share_record::ShareRecordStatus,
-        stage::{abbreviate, is_standalone, read_limit, visible_columns},
+        stage::{abbreviate, is_standalone, read_limit},
     },
     state::Inspected,
     text::{self, events::duration, stage as strings},
     view::kit::verbatim,
 };
-use ottla_prose::{Coloring, Mark, Term};
-use ottla_view::{PartitionRow, RecordCell, ReplicaStrip, TopicRow, TransactionOutcome};
+use ottla_prose::{Mark, Term};
+use ottla_view::{PartitionRow, ReplicaStrip, TopicRow};
 use yew::prelude::*;
-
-/// The width of a lane's name, the log end marker and the paddings, in CSS pixels.
-const RESERVED_WIDTH: f64 = 340.0;
-const RESERVED_WIDTH_NARROW: f64 = 125.0;
-/// The part of the reserved width that a lane's name takes, on a wide and on a narrow screen. `SHORT_NAME_WIDTH`
-/// applies if the name has no broker icons.
-const NAME_WIDTH: [f64; 2] = [200.0, 48.0];
-const SHORT_NAME_WIDTH: f64 = 96.0;
-/// The width of the count of records that do not fit, in CSS pixels, if it has one or two digits.
-const EARLIER_WIDTH: f64 = 65.0;
-/// The width of the outline of deleted records, on a wide and on a narrow screen, in CSS pixels.
-const DELETED_WIDTH: [f64; 2] = [110.0, 70.0];
-/// By how much the label of the log end offset is wider than its marker on a narrow screen, in CSS pixels.
-const END_LABEL_WIDTH: f64 = 30.0;
-/// The width of a character, in CSS pixels.
-pub const CHAR_WIDTH: f64 = 7.9;
-/// The width of a character in the larger font that a diagram with a single lane uses.
-const LARGE_CHAR_WIDTH: f64 = 9.7;
 
 /// The brokers that hold a partition. The leader is filled, followers are outlined, and out-of-sync replicas are
 /// dashed.
@@ -66,104 +48,50 @@ pub fn replica_icons(cx: &SceneContext<'_>, row: &PartitionRow) -> Html {
     }
 }
 
-/// One offset in a lane, with its record or transaction marker.
-struct Column {
-    offset: i64,
-    /// Its width with the key beside the value, and with the key above it.
-    widths: [f64; 2],
-    /// Whether the step mentions it, so that it is drawn even if newer records need its room.
-    is_pinned: bool,
-    content: Html,
-}
-
 /// A partition as its leader's log. Outside lessons it is drawn with one row per replica while one of them has a lost record.
 pub fn partition(cx: &SceneContext<'_>, topic: &TopicRow, row: &PartitionRow, is_large: bool) -> Html {
     if cx.is_overview && has_lost_record(cx, &topic.name, row) {
         replicas(cx, topic, row, is_large)
     } else {
-        lane(cx, &topic.name, row, is_large)
+        lane(cx, &topic.name, row)
     }
-}
-
-/// Removes the columns that do not fit. Returns whether keys are drawn above their values, which saves width and is
-/// tried before any column is removed.
-fn fit(cx: &SceneContext<'_>, columns: &mut Vec<Column>, omitted: u64, has_deleted: bool) -> bool {
-    let saved = match (cx.shows_term(Term::Partitions), cx.shows_term(Term::Leaders)) {
-        (false, _) => NAME_WIDTH[usize::from(cx.is_narrow)],
-        (true, false) if !cx.is_narrow => NAME_WIDTH[0] - SHORT_NAME_WIDTH,
-        _ => 0.0,
-    };
-    let taken = if cx.is_narrow { RESERVED_WIDTH_NARROW } else { RESERVED_WIDTH }
-        + if has_deleted { DELETED_WIDTH[usize::from(cx.is_narrow)] } else { 0.0 };
-    let has_end_label = cx.is_narrow && cx.is_staged() && cx.shows_term(Term::LogEndOffset);
-    let room = cx.width + saved - taken - real_clients::width(cx) - if has_end_label { END_LABEL_WIDTH } else { 0.0 };
-    let shown = |is_stacked: bool, room: f64| {
-        let wanted = |column: &Column| (column.widths[usize::from(is_stacked)], column.is_pinned);
-        visible_columns(&columns.iter().map(wanted).collect::<Vec<_>>(), room)
-    };
-    let all_fit = |is_stacked: bool| omitted == 0 && !shown(is_stacked, room).contains(&false);
-    let is_stacked = !all_fit(false) || (cx.is_staged() && cx.staging.color == Coloring::Producer);
-    if !all_fit(is_stacked) {
-        let extra_digits = abbreviate(omitted + columns.len() as u64).len().saturating_sub(2) as f64;
-        let mut shown = shown(true, room - EARLIER_WIDTH - extra_digits * CHAR_WIDTH).into_iter();
-        columns.retain(|_| shown.next() == Some(true));
-    }
-    is_stacked
 }
 
 /// A partition as a lane.
-pub fn lane(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow, is_large: bool) -> Html {
+pub fn lane(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html {
     let name = format!("{topic}-{}", row.partition);
     let none = ReplicaStrip::default();
     let log = cx.leader(topic, row).unwrap_or(&none);
-    let mut columns = columns(cx, topic, row, log, is_large && !cx.is_narrow && !cx.is_staged());
-    let (known, end) = (columns.len(), log.log_end_offset);
+    let mut columns = columns(cx, log);
+    let stored = |columns: &[Column<'_>]| columns.iter().filter(|column| !column.is_gap()).count();
+    let (known, end) = (stored(&columns), log.log_end_offset);
     let offsets = u64::try_from(end - log.log_start_offset).unwrap_or(0);
     let omitted = if known == 0 { offsets } else { log.earlier_records };
     let has_deleted = cx.is_staged() && log.log_start_offset > 0;
-    let is_stacked = fit(cx, &mut columns, omitted, has_deleted);
-    let earlier = omitted + (known - columns.len()) as u64;
+    let is_stacked = fit(cx, &mut columns, omitted, room(cx, log));
+    let earlier = omitted + (known - stored(&columns)) as u64;
     // Records between pinned columns are left out too.
-    let has_gap = columns.windows(2).any(|pair| pair[1].offset > pair[0].offset + 1);
+    let has_gap = columns.windows(2).any(|pair| pair[1].offset > pair[0].offsets().end);
     let collapsed = if has_gap {
         msg!(diagram_not_shown, count = abbreviate(earlier))
     } else {
         msg!(diagram_earlier, count = abbreviate(earlier))
     };
-    let is_collapsed = |at: i64| at < end && columns.iter().all(|column| column.offset != at);
-    let limit = read_limit(log).filter(|_| !cx.hides("mark:boundary") && cx.shows_term(Term::HighWatermark));
-    let limit_label = |is_here: &dyn Fn(i64) -> bool| {
-        limit.filter(|(at, _)| is_here(*at)).map(|(at, is_last_stable)| strings::read_limit(at, is_last_stable))
-    };
-    let limit_class = limit.map(|(_, is_last_stable)| if is_last_stable { "at-stop is-stable" } else { "at-stop" });
-    let collapsed_limit = limit_label(&is_collapsed);
-    let first = columns.first().map(|column| column.offset);
-    let column = |Column { offset, content, .. }: &Column| {
-        let column_limit = limit_label(&|at| at == *offset);
-        html! {
-            <li key={offset.to_string()} class={classes!("column", column_limit.as_ref().and(limit_class))} data-stop={column_limit.clone()} data-place={column_limit.as_ref().map(|_| "mark:boundary")}>
-                { content.clone() }<span class="place">{ offset_label(cx, *offset, Some(*offset) == first) }{ offset_flags(cx, topic, row.partition, |at| at == *offset) }</span>
-            </li>
-        }
-    };
+    let is_collapsed = |at: i64| at < end && columns.iter().all(|column| !column.offsets().contains(&at));
+    let (limit_class, collapsed_limit) = limit_line(cx, log, is_collapsed).unzip();
     html! {
         <section key={name.clone()} class={classes!("lane", (!cx.shows_term(Term::Leaders)).then_some("is-plain"))} data-lane={name.clone()} data-place={format!("lane:{name}")}>
             if cx.shows_term(Term::Partitions) { { lane_name(cx, topic, row) } }
-            <ol class={classes!("log", is_stacked.then_some("is-stacked"))}>
+            <ol class={classes!("log", is_stacked.then_some("is-stacked"), cx.slot.map(|_| "has-slots"))} ~style={cx.slot.map(Slot::style).unwrap_or_default()}>
                 if has_deleted { { deleted(cx, log.log_start_offset) } }
                 if earlier > 0 {
-                    <li class={classes!("earlier", collapsed_limit.as_ref().and(limit_class))} data-stop={collapsed_limit.clone()} data-place={collapsed_limit.as_ref().map(|_| "mark:boundary")}><span>{ collapsed }</span>{ offset_flags(cx, topic, row.partition, is_collapsed) }</li>
+                    <li class={classes!("earlier", limit_class)} data-stop={collapsed_limit.clone()} data-place={collapsed_limit.as_ref().map(|_| "mark:boundary")}><span>{ collapsed }</span>{ offset_flags(cx, topic, row.partition, is_collapsed) }</li>
                 }
-                { for columns.iter().map(column) }
+                { for columns.iter().enumerate().map(|(index, it)| column(cx, log, it, index == 0)) }
                 if cx.is_live() && row.leader.is_none() {
                     <li class="muted">{ msg!(live_offline) }</li>
                 } else {
-                    <li class="column is-next">
-                        <span class="slot" data-place={format!("end:{name}")} title={msg!(diagram_log_end_offset, offset = end)}>
-                            if cx.is_goal(&format!("end:{name}")) { <span class="goal-badge">{ msg!(actor_goal) }</span> }
-                        </span>
-                        <span class="place">{ end_label(cx, end) }{ offset_flags(cx, topic, row.partition, |at| at >= end) }</span>
-                    </li>
+                    { log_end(cx, topic, row.partition, end) }
                 }
             </ol>
             { real_clients::offsets(cx, topic, row.partition, cx.leader(topic, row)) }{ leader_clock(cx, row) }
@@ -171,8 +99,45 @@ pub fn lane(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow, is_large: bo
     }
 }
 
+/// The class and the label of the line at which consumers stop, if it is at an offset that `is_here` accepts.
+fn limit_line(
+    cx: &SceneContext<'_>,
+    log: &ReplicaStrip,
+    is_here: impl Fn(i64) -> bool,
+) -> Option<(&'static str, String)> {
+    let is_shown = !cx.hides("mark:boundary") && cx.shows_term(Term::HighWatermark);
+    let (at, is_last_stable) = read_limit(log).filter(|(at, _)| is_shown && is_here(*at))?;
+    Some((if is_last_stable { "at-stop is-stable" } else { "at-stop" }, strings::read_limit(at, is_last_stable)))
+}
+
+/// A column's tile, with its offset and flags below it.
+pub fn column(cx: &SceneContext<'_>, log: &ReplicaStrip, column: &Column<'_>, is_first: bool) -> Html {
+    let is_here = |at: i64| column.offsets().contains(&at);
+    let (class, limit) = limit_line(cx, log, is_here).unzip();
+    let offset = column.offset.to_string();
+    html! {
+        <li key={offset.clone()} class={classes!("column", class)} data-offset={offset.clone()} data-stop={limit} data-place={class.map(|_| "mark:boundary")}>
+            { column.tile(cx, &format!("{}-{}", log.topic, log.partition)) }
+            <span class="place">{ offset_label(cx, column.offset, is_first) }{ offset_flags(cx, &log.topic, log.partition, is_here) }</span>
+        </li>
+    }
+}
+
+/// The empty slot at the log end offset.
+pub fn log_end(cx: &SceneContext<'_>, topic: &str, partition: i32, end: i64) -> Html {
+    let place = format!("end:{topic}-{partition}");
+    html! {
+        <li class="column is-next">
+            <span class="slot" data-place={place.clone()} title={msg!(diagram_log_end_offset, offset = end)}>
+                if cx.is_goal(&place) { <span class="goal-badge">{ msg!(actor_goal) }</span> }
+            </span>
+            <span class="place">{ end_label(cx, end) }{ offset_flags(cx, topic, partition, |at| at >= end) }</span>
+        </li>
+    }
+}
+
 /// The outline of the records before the log start offset.
-fn deleted(cx: &SceneContext<'_>, start: i64) -> Html {
+pub fn deleted(cx: &SceneContext<'_>, start: i64) -> Html {
     let offsets = match cx.is_narrow && start > 1 {
         true => msg!(diagram_offset_range, first = 0, last = start - 1),
         false => msg!(diagram_deleted_offsets, count = start, last = start - 1),
@@ -206,6 +171,7 @@ pub fn lane_name(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html
             <span class="lane-title">
                 <strong>{ partition_name(row.partition) }</strong>
                 if row.isr.len() < row.replicas.len() && cx.shows_term(Term::Isr) { <span class="waits aside">{ strings::isr(&row.isr) }</span> }
+                if super::group::lacks_consumer(cx, topic, row.partition) { <b class="waits">{ msg!(diagram_no_consumer) }</b> }
                 if lost > 0 { <b class="bad" data-place="mark:lost">{ msg!(diagram_lost, count = lost) }</b> }
             </span>
             if cx.shows_term(Term::Leaders) { { replica_icons(cx, row) } }
@@ -232,81 +198,6 @@ fn end_label(cx: &SceneContext<'_>, offset: i64) -> Html {
             <small>{ offset }</small>
         }
     }
-}
-
-fn columns(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow, log: &ReplicaStrip, is_large: bool) -> Vec<Column> {
-    let (name, char_width) =
-        (format!("{topic}-{}", row.partition), if is_large { LARGE_CHAR_WIDTH } else { CHAR_WIDTH });
-    // If the step mentions aborted records, pin the last one, which may be too old to be drawn otherwise.
-    let aborted = log.cells.iter().rfind(|record| record.fate == Some(TransactionOutcome::Aborted));
-    let aborted = aborted.filter(|_| cx.mentioned.iter().any(|place| place.as_str() == "mark:aborted"));
-    let records = log.cells.iter().map(|record| {
-        let style = record_style(cx, topic, row.partition, log, record);
-        Column {
-            offset: record.offset,
-            widths: [false, true]
-                .map(|is_stacked| record_width(cx, record, &style.status_text(), char_width, is_stacked)),
-            is_pinned: cx.mentions(&name, record.offset) || aborted.is_some_and(|last| last.offset == record.offset),
-            content: record_tile(
-                cx,
-                &name,
-                record,
-                real_clients::decorate_record(cx, (topic, row.partition), record.offset, style),
-            ),
-        }
-    });
-    let marker = |(offset, is_commit): &(i64, bool)| Column {
-        offset: *offset,
-        widths: [56.0; 2],
-        is_pinned: cx.mentions(&name, *offset),
-        content: html! { <span class="record is-marker" title={msg!(diagram_marker)}>{ if *is_commit { msg!(diagram_marker_commit) } else { msg!(diagram_marker_abort) } }</span> },
-    };
-    sorted_by(records.chain(log.markers.iter().filter(|_| cx.shows_term(Term::Markers)).map(marker)), |a, b| {
-        a.offset > b.offset
-    })
-}
-
-/// How a record in the leader's log is drawn.
-fn record_style(
-    cx: &SceneContext<'_>,
-    topic: &str,
-    partition: i32,
-    log: &ReplicaStrip,
-    record: &RecordCell,
-) -> RecordStyle {
-    let styled = |class: &'static str, status: &str, places: &str| RecordStyle {
-        class: classes!(class),
-        status: status.to_owned(),
-        places: places.to_owned(),
-        consumer: None,
-    };
-    if let Some(style) = share_group_style(cx, topic, partition, record.offset) {
-        return style;
-    }
-    match record.fate.filter(|outcome| cx.shows_term(Term::Markers) || *outcome == TransactionOutcome::Aborted) {
-        Some(TransactionOutcome::Open) => return styled("is-early", msg!(diagram_record_open), "mark:open"),
-        Some(TransactionOutcome::Aborted) => return styled("is-wrong", msg!(diagram_record_aborted), "mark:aborted"),
-        _ => {}
-    }
-    if record.offset >= log.high_watermark && cx.shows_term(Term::HighWatermark) {
-        return styled("is-early", "", "mark:early");
-    }
-    let status = if cx.shows_mark(Mark::Times) { strings::time(record.timestamp_ms) } else { large_size(record) };
-    let is_acknowledged = cx.shows_mark(Mark::Confirmed) && record.confirmed;
-    styled(if is_acknowledged { "is-told" } else { "" }, &status, if is_acknowledged { "mark:confirmed" } else { "" })
-}
-
-/// How a record is drawn for a share group: its delivery state and its last recipient.
-fn share_group_style(cx: &SceneContext<'_>, topic: &str, partition: i32, offset: i64) -> Option<RecordStyle> {
-    let mut all = cx.groups().flat_map(|group| &group.shared);
-    let (status, consumer) =
-        ShareRecordStatus::at_offset(all.find(|row| row.topic == topic && row.partition == partition)?, offset)?;
-    let class = match status {
-        ShareRecordStatus::Acquired => "is-early",
-        ShareRecordStatus::Rejected | ShareRecordStatus::DeliveryLimitReached => "is-wrong",
-        _ => "",
-    };
-    Some(RecordStyle { class: classes!(class), consumer, status: strings::share_status(status), places: String::new() })
 }
 
 /// The flags for the consumer positions and committed offsets that `is_here` accepts.
@@ -403,11 +294,12 @@ pub fn draw(cx: &SceneContext<'_>) -> Html {
     let is_side_by_side = topics.len() > 1 && topics.iter().all(|topic| topic.partitions.len() <= max_partitions);
     let topic_cx = if is_side_by_side { cx.side_by_side(topics.len()) } else { *cx };
     let lanes = |topic: &TopicRow| {
+        let topic_cx = topic_cx.with_slots(topic);
         sequence::draw(&topic_cx, topic)
             .unwrap_or_else(|| topic.partitions.iter().map(|row| partition(&topic_cx, topic, row, is_large)).collect())
     };
     html! {
-        <div class={classes!("parts", is_large.then_some("is-large"), is_side_by_side.then_some("side-by-side"))}>
+        <div class={classes!("parts", "of-lanes", is_large.then_some("is-large"), is_side_by_side.then_some("side-by-side"))}>
             { for topics.into_iter().map(|topic| topic_with_clients(cx, topic, "show-lanes", lanes(topic))) }{ goal }
             { super::timers::servers(cx) }
         </div>

@@ -1,13 +1,10 @@
 //! The requests and responses of a moment. Their lines are measured from the rendered elements.
 
-use super::{SceneContext, kit::color};
+use super::{SceneContext, arrows::area, kit::color};
 use crate::{
     dom::query_all,
     messages::msg,
-    model::{
-        tile::Tile,
-        wire::{Area, Wire},
-    },
+    model::{tile::Tile, wire::Wire},
 };
 use ottla_view::moments::{Endpoint, Message, MessageKind};
 use web_sys::Element;
@@ -25,7 +22,7 @@ pub fn overlay(cx: &SceneContext<'_>, render: u64) -> Html {
     let Some(moments) = cx.moments().filter(|moments| !moments.messages.is_empty()) else { return Html::default() };
     let messages = Vec::from_iter(moments.messages.iter().map(|message| (message.clone(), label(cx, message))));
     // With a new key, the next moment gets new elements, whose animations start again.
-    html! { <><Messages key={moments.current.unwrap_or(0)} {messages} {render} /></> }
+    html! { <><Messages key={format!("{:?} {}", moments.current, moments.caption)} {messages} {render} /></> }
 }
 
 fn label(cx: &SceneContext<'_>, message: &Message) -> Html {
@@ -37,6 +34,7 @@ fn label(cx: &SceneContext<'_>, message: &Message) -> Html {
             <span>{ &message.label }</span>
             { for message.records.iter().zip(texts).map(|(record, text)| html! { <i class={color(cx, record)}>if has_text { { text } }</i> }) }
             if more > 0 { <span>{ format!("+{more}") }</span> }
+            if message.kind == MessageKind::Held { <b>{ "\u{b7} " }{ msg!(moments_held) }</b> }
             if message.kind == MessageKind::Lost { <b>{ "\u{2715} " }{ msg!(moments_lost) }</b> }
         </>
     }
@@ -62,57 +60,69 @@ fn Messages(props: &MessagesProps) -> Html {
         let wire = wire.as_ref()?;
         let (class, line) = match message.kind {
             MessageKind::Request => ("is-request", wire.arrow()),
+            MessageKind::Held => ("is-held", wire.arrow()),
+            MessageKind::Replacement => ("is-link", wire.arrow()),
             MessageKind::Error => ("is-error", wire.arrow()),
             MessageKind::Lost => ("is-dropped", wire.path_to_rest()),
             _ => ("is-response", wire.arrow()),
         };
+        // On a narrow screen, a label is anchored at this part of its width, which keeps it inside the diagram.
+        let anchor = (100.0 * wire.rest_x() / f64::from(layer.cast::<Element>()?.client_width().max(1))) as u32;
         Some(html! {
-            <div class={classes!("exchange-line", class)}>
-                <svg><path d={line} pathLength="1" /></svg>
+            <div class={classes!("exchange-line", class)} ~style={format!("--anchor: {anchor}%")}>
+                <svg><path d={line} pathLength={(message.kind != MessageKind::Held).then_some("1")} /></svg>
                 <span class="message" ~style={format!("offset-path: path('{}')", wire.path_to_rest())}>{ label.clone() }</span>
             </div>
         })
     };
     html! {
-        <div class="messages" ref={layer} translate="no" aria-hidden="true">{ for props.messages.iter().zip(wires.iter()).filter_map(draw) }</div>
+        <div class="messages" ref={layer.clone()} translate="no" aria-hidden="true">{ for props.messages.iter().zip(wires.iter()).filter_map(draw) }</div>
     }
 }
 
-/// The element that stands for one end of a message. A scene without a row per replica has the topic for its leader.
+/// The element that stands for one end of a message. A scene without a row per replica has the lane for its leader.
 fn element(diagram: &Element, end: Endpoint, partition: Option<&str>) -> Option<Element> {
     let first = |selector: &str| query_all(diagram, selector).into_iter().next();
     let lane = partition.map_or_else(|| "[data-lane]".to_owned(), |name| format!("[data-lane='{name}']"));
     match end {
         Endpoint::Program(pid) => first(&format!("[data-pid='{pid}']")),
-        Endpoint::Broker(id) => {
-            first(&format!("{lane} [data-copy='{id}']")).or_else(|| first(&lane)?.closest(".topic").ok()?)
-        }
+        Endpoint::Broker(id) => first(&format!("{lane} [data-copy='{id}']")).or_else(|| first(&lane)),
         Endpoint::Controller => first("[data-server='controller']"),
         Endpoint::Coordinator => first("[data-server='coordinator']"),
-        _ => first(".topic.is-outside"),
+        Endpoint::Record(offset) => first(&format!("{lane} [data-offset='{offset}']")),
+        _ => first(".topic.is-outside, [data-server='ledger']"),
     }
 }
 
 fn measure(layer: &Element, message: &Message) -> Option<Wire> {
-    let (diagram, corner) = (layer.parent_element()?, layer.get_bounding_client_rect());
-    let area = |element: &Element| {
-        let area = element.get_bounding_client_rect();
-        let (left, top) = (area.left() - corner.left(), area.top() - corner.top());
-        Area { left, top, right: left + area.width(), bottom: top + area.height() }
-    };
+    let diagram = layer.parent_element()?;
     let from = element(&diagram, message.from, message.partition.as_deref())?;
     let to = element(&diagram, message.to, message.partition.as_deref())?;
+    if message.kind == MessageKind::Replacement {
+        return Some(Wire::arch(area(layer, &from), area(layer, &to)));
+    }
     // Several messages can share a server or a leader, so each rests beside its other end.
     let rests_at_sender = match (message.from, message.to) {
         (Endpoint::Broker(_), Endpoint::Broker(_)) => query_all(&from, ".is-lead").is_empty(),
         (Endpoint::Program(_), _) | (_, Endpoint::Controller) => true,
         _ => false,
     };
-    let (near, far) = if rests_at_sender { (from, to) } else { (to, from) };
-    let (near_area, mut turn_x) = (area(&near), area(&near.closest(".part").ok()??).right - INSET);
+    if rests_at_sender { route(layer, &from, &to) } else { route(layer, &to, &from).map(Wire::reversed) }
+}
+
+/// The line between two elements, through the room that their scene leaves for it.
+fn route(layer: &Element, near: &Element, far: &Element) -> Option<Wire> {
+    let around = |element: &Element, selector: &str| element.closest(selector).ok().flatten();
+    let topic = around(far, ".topic").filter(|_| far.has_attribute("data-lane"));
+    let (near_area, far_area) = (area(layer, near), area(layer, topic.as_ref().unwrap_or(far)));
+    if around(near, ".of-lanes, .calls").is_some() {
+        let has_partitions = topic.is_some_and(|topic| query_all(&topic, "[data-lane]").len() > 1);
+        let log_end = query_all(far, ".slot, .run").pop().filter(|_| has_partitions);
+        return Some(Wire::vertical(near_area, far_area, log_end.map(|end| area(layer, &end))));
+    }
+    let mut turn_x = area(layer, &around(near, ".part, .parts")?).right - INSET;
     if near.has_attribute("data-pid") && !far.has_attribute("data-copy") {
         turn_x = turn_x.min(near_area.right + (near_area.right - near_area.left) * ROOM_PER_CARD_WIDTH);
     }
-    let wire = Wire::new(near_area, area(&far), turn_x);
-    Some(if rests_at_sender { wire } else { wire.reversed() })
+    Some(Wire::new(near_area, far_area, turn_x))
 }

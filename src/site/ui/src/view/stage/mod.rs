@@ -6,12 +6,15 @@
 mod actor;
 mod animation;
 mod arrows;
+mod batches;
 mod brokers;
 mod calls;
+mod columns;
 mod connections;
 mod context;
 mod details;
 mod fit;
+mod group;
 mod history;
 mod incident;
 mod kit;
@@ -31,6 +34,7 @@ mod quorum;
 mod rates;
 mod real_clients;
 mod replicas;
+mod segments;
 mod sequence;
 mod status_bar;
 mod tiles;
@@ -120,7 +124,8 @@ pub fn Stage(props: &StageProps) -> Html {
         hides_solution: props.hides_solution,
         is_overview: props.scene.is_none() || is_live,
         open_lane: props.open_lane.as_deref(),
-        has_room_for_messages: props.staging.steps.iter().any(|step| !step.moments.is_empty()),
+        has_room_for_messages: props.staging.has_moments(),
+        slot: None,
     };
     let bundle = lazy::bundle(&cx).filter(|_| !props.is_concealed && !is_live);
     let mount = lazy::use_mount(bundle, root.clone(), dispatch.clone());
@@ -139,7 +144,7 @@ pub fn Stage(props: &StageProps) -> Html {
                 if bundle.is_none() || mount.shows_topics { { draw(&cx) } }
                 { metrics::draw(&cx) }
                 { legend::legend(is_live) }
-                <Arrows {render} />
+                <Arrows {render} ties={group::ties(&cx)} />
                 { messages::overlay(&cx, render) }
                 <animation::Animation snapshot={props.snapshot.clone()} is_enabled={props.animates} />
                 <span class="eye stage-eye">{ Html::from(Glyph::Eye) }</span>
@@ -163,6 +168,8 @@ fn draw(cx: &SceneContext<'_>) -> Html {
     match cx.staging.figure {
         Some(Figure::Brokers) => return brokers::draw(cx),
         Some(Figure::Rates) => return rates::draw(cx),
+        Some(Figure::Group) => return group::draw(cx),
+        Some(Figure::Batches) => return batches::draw(cx),
         Some(_) => return calls::draw(cx),
         None => {}
     }
@@ -178,7 +185,7 @@ fn draw(cx: &SceneContext<'_>) -> Html {
         Show::Lanes | Show::Console => lanes::draw(cx),
         Show::Copies => replicas::draw(cx),
         Show::Homes => placement::draw_placement(cx),
-        Show::Files => placement::draw_segments(cx),
+        Show::Files => segments::draw(cx),
         Show::History => history::draw(cx),
         Show::Lag => lag::draw(cx),
         Show::Quorum => match &*cx.snapshot.znodes {

@@ -45,7 +45,7 @@ fn consumer_actors(cx: &SceneContext<'_>, topic: &str) -> Vec<Html> {
 }
 
 fn lanes_of(cx: &SceneContext<'_>, topic: &TopicRow) -> Html {
-    topic_box(cx, topic, "show-lanes", topic.partitions.iter().map(|row| lane(cx, &topic.name, row, false)).collect())
+    topic_box(cx, topic, "show-lanes", topic.partitions.iter().map(|row| lane(cx, &topic.name, row)).collect())
 }
 
 /// The scene with two topics and the application between them.

@@ -1,15 +1,13 @@
-//! The scenes that show which brokers hold each partition, and a log's segment files. An empty cell means no replica,
-//! not a fault.
+//! The scene that shows which brokers hold each partition. An empty cell means no replica, not a fault.
 
 use super::{
     SceneContext,
     kit::{inspect, node_icon, partition_name},
-    lanes::{lane, topic_with_clients},
     program::producers,
 };
 use crate::{
     messages::msg,
-    model::{order::sorted_by, stage::abbreviate},
+    model::order::sorted_by,
     state::Inspected,
     text::{self, stage as strings},
     view::kit::with_names,
@@ -127,45 +125,4 @@ pub fn draw_placement(cx: &SceneContext<'_>) -> Html {
             </section>
         </div></div>
     }
-}
-
-fn segment_files(cx: &SceneContext<'_>, topic: &str, row: &PartitionRow) -> Html {
-    let Some(leader_log) = cx.leader(topic, row) else { return Html::default() };
-    // All segments in the diagram share one scale.
-    let rows = cx.topics().into_iter().flat_map(|topic| topic.partitions.iter().map(move |row| (&topic.name, row)));
-    let logs = rows.filter_map(|(topic, row)| cx.leader(topic, row));
-    let max =
-        logs.flat_map(|leader_log| &leader_log.segments).map(|segment| segment.size_bytes).max().unwrap_or(0).max(1);
-    let count = leader_log.segments.len() as u64 + leader_log.older_segments;
-    let last = leader_log.segments.len().saturating_sub(1);
-    html! {
-        <section class="lane">
-            <p class="lane-name"><strong>{ msg!(diagram_segments, count) }</strong></p>
-            <ol class="files">
-                if leader_log.log_start_offset > 0 {
-                    <li class="file is-gone"><span>{ msg!(diagram_offset_range, first = 0, last = leader_log.log_start_offset - 1) }</span><strong>{ msg!(diagram_segment_deleted) }</strong></li>
-                }
-                { for leader_log.segments.iter().enumerate().map(|(at, segment)| html! {
-                    <li key={segment.base_offset.to_string()} class={classes!("file", (at == last).then_some("is-growing"))} data-place={(at == last).then_some("mark:file")}>
-                        <span>{ msg!(diagram_segment_base, offset = segment.base_offset) }</span><strong>{ strings::bytes(&abbreviate(segment.size_bytes)) }</strong>
-                        <span class="full"><span ~style={format!("inline-size: {}%", 100 * segment.size_bytes / max)}></span></span>
-                        <small>{ if at == last { msg!(diagram_segment_active) } else { msg!(diagram_segment_closed) } }</small>
-                    </li>
-                }) }
-            </ol>
-        </section>
-    }
-}
-
-/// The segments scene: each lane with its leader's segment files below it.
-pub fn draw_segments(cx: &SceneContext<'_>) -> Html {
-    // Put single-partition topics side by side for comparison.
-    let topics = cx.topics();
-    let is_side_by_side = topics.len() > 1 && topics.iter().all(|topic| topic.partitions.len() == 1);
-    let topic_cx = if is_side_by_side { cx.side_by_side(topics.len()) } else { *cx };
-    let body = |topic: &TopicRow| -> Html {
-        let partition = |row: &PartitionRow| html! { <>{ lane(&topic_cx, &topic.name, row, false) }{ segment_files(cx, &topic.name, row) }</> };
-        topic.partitions.iter().map(partition).collect()
-    };
-    html! { <div class={classes!("parts", "is-wide", is_side_by_side.then_some("side-by-side"))}>{ for topics.into_iter().map(|topic| topic_with_clients(cx, topic, "show-lanes", body(topic))) }</div> }
 }

@@ -36,21 +36,6 @@ fn producer_internals(cx: &SceneContext<'_>, client: &ClientCard, producer: &Pro
     let section = |number: u32, title: &'static str, is_marked: bool, place: &'static str, body: Html| {
         html! { <div class={is_marked.then_some("is-full")} data-place={is_marked.then_some(place)}><h3>{ number }{ " " }{ title }</h3>{ body }</div> }
     };
-    let history = cx.snapshot.producers.iter().find(|history| history.pid == client.pid);
-    let sparkline = |title: &'static str, points: &[(u64, Option<i64>)], unit: &'static str| {
-        let series = Series { name: title.to_owned(), points: points.to_vec() };
-        // Without an axis, heights can be compared only if they start at 0.
-        let viewport = Viewport::fit(std::slice::from_ref(&series), cx.snapshot.now_us, Some(SPAN_US)).down_to_zero();
-        let last = points.last().and_then(|(_, value)| *value).map_or_else(
-            || "\u{2013}".to_owned(),
-            |value| format!("{}{unit}", abbreviate(u64::try_from(value).unwrap_or(0))),
-        );
-        html! {
-            <figure><figcaption>{ title }{ " " }<strong>{ last }</strong></figcaption>
-                <svg class="spark" viewBox="0 0 100 100" preserveAspectRatio="none" role="img" aria-label={title}><path d={path(&series, &viewport)} /></svg>
-            </figure>
-        }
-    };
     html! {
         <section key={client.pid} class="topic show-writer" data-pid={client.pid.to_string()} data-place={program_places("writer", client)}>
             <header><button type="button" class="lane-name" onclick={inspect(cx, Inspected::Program(client.pid))}>
@@ -66,10 +51,32 @@ fn producer_internals(cx: &SceneContext<'_>, client: &ClientCard, producer: &Pro
                 </> }) }
                 { section(3, msg!(diagram_in_flight), attempts > 1, "mark:waiting", html! { <p>{ strings::in_flight(&abbreviate(in_flight), attempts) }</p> }) }
             </div>
-            if let Some(history) = history {
-                <div class="plots">{ sparkline(msg!(diagram_request_rate), &history.requests, "") }{ sparkline(msg!(diagram_latency), &history.latency_ms, " ms") }</div>
-            }
+            { plots(cx, client.pid) }
         </section>
+    }
+}
+
+/// A producer's request rate and latency over time.
+pub fn plots(cx: &SceneContext<'_>, pid: u32) -> Html {
+    let history = cx.snapshot.producers.iter().find(|history| history.pid == pid);
+    let sparkline = |title: &'static str, points: &[(u64, Option<i64>)], unit: &'static str| {
+        let series = Series { name: title.to_owned(), points: points.to_vec() };
+        // Without an axis, heights can be compared only if they start at 0.
+        let viewport = Viewport::fit(std::slice::from_ref(&series), cx.snapshot.now_us, Some(SPAN_US)).down_to_zero();
+        let last = points.last().and_then(|(_, value)| *value).map_or_else(
+            || "\u{2013}".to_owned(),
+            |value| format!("{}{unit}", abbreviate(u64::try_from(value).unwrap_or(0))),
+        );
+        html! {
+            <figure><figcaption>{ title }{ " " }<strong>{ last }</strong></figcaption>
+                <svg class="spark" viewBox="0 0 100 100" preserveAspectRatio="none" role="img" aria-label={title}><path d={path(&series, &viewport)} /></svg>
+            </figure>
+        }
+    };
+    html! {
+        if let Some(history) = history {
+            <div class="plots">{ sparkline(msg!(diagram_request_rate), &history.requests, "") }{ sparkline(msg!(diagram_latency), &history.latency_ms, " ms") }</div>
+        }
     }
 }
 

@@ -122,7 +122,10 @@ fn group_of<'a>(cx: &SceneContext<'a>, client: &ClientCard) -> Option<&'a GroupR
 /// never count as idle.
 pub fn is_idle(cx: &SceneContext<'_>, client: &ClientCard) -> bool {
     let is_stable = |group: &GroupRow| group.kind != "share" && group.members.len() > 1 && group.state == "Stable";
-    client.positions.is_empty() && group_of(cx, client).is_some_and(is_stable)
+    // A moment can show the time in which the assignments are still on their way.
+    let has_assignments =
+        cx.moments().is_none() || cx.clients().any(|it| it.group == client.group && !it.positions.is_empty());
+    client.positions.is_empty() && has_assignments && group_of(cx, client).is_some_and(is_stable)
 }
 
 /// Describes the partitions of a topic that are assigned to a consumer.

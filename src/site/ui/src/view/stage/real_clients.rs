@@ -54,7 +54,7 @@ pub fn offsets(cx: &SceneContext<'_>, topic: &str, partition: i32, leader: Optio
     Some(html! { <dl class="lane-offsets">{ for cells.map(cell) }</dl> })
 }
 
-/// Fades a record that the group has committed, and labels one that was sent twice.
+/// Fades a record that the group has committed, and labels one whose retry was recognized.
 pub fn decorate_record(
     cx: &SceneContext<'_>,
     (topic, partition): (&str, i32),
@@ -62,16 +62,11 @@ pub fn decorate_record(
     mut style: RecordStyle,
 ) -> RecordStyle {
     let Some(live) = &*cx.snapshot.live else { return style };
-    let mut duplicates =
-        cx.snapshot.ledger.entries.iter().filter(|entry| entry.kind == ottla_view::LedgerEntryKind::Duplicated);
-    let has_offset = |first: i64, records: u64| (first..first.saturating_add_unsigned(records)).contains(&offset);
     if live.deduplicated == Some((format!("{topic}-{partition}"), offset)) {
         (style.class, style.status) = (classes!(style.class, "is-deduplicated"), msg!(live_deduplicated).to_owned());
-    } else if duplicates
-        .any(|row| row.topic == topic && row.partition == partition && has_offset(row.first_offset, row.records))
+    } else if !style.class.contains("is-repeated")
+        && committed(cx, topic, partition).is_some_and(|committed| offset < committed)
     {
-        (style.class, style.status) = (classes!(style.class, "is-repeated"), msg!(live_duplicate).to_owned());
-    } else if committed(cx, topic, partition).is_some_and(|committed| offset < committed) {
         style.class.push("is-consumed");
     }
     style

@@ -2,8 +2,9 @@
 
 use super::{
     SceneContext,
+    columns::CHAR_WIDTH,
     kit::{RecordStyle, record_tile, record_width},
-    lanes::{CHAR_WIDTH, lane_name, offset_label},
+    lanes::{lane_name, offset_label},
 };
 use crate::{
     messages::msg,

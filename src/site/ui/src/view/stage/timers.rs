@@ -26,6 +26,7 @@ fn server(cx: &SceneContext<'_>, card: &TimerCard) -> Option<Html> {
     let (role, title) = match card.owner {
         Endpoint::Controller => ("controller", msg!(timers_controller).to_owned()),
         Endpoint::Coordinator => ("coordinator", msg!(timers_coordinator).to_owned()),
+        Endpoint::Cleaner => ("cleaner", msg!(timers_cleaner).to_owned()),
         Endpoint::Broker(id) => ("leader", msg!(timers_leader, id)),
         _ => return None,
     };
@@ -38,22 +39,32 @@ fn server(cx: &SceneContext<'_>, card: &TimerCard) -> Option<Html> {
     })
 }
 
-/// The timers inside a client's card.
-pub fn of_client(cx: &SceneContext<'_>, pid: Option<u32>) -> Html {
-    let cards = cx.timer_cards().filter(|card| Some(card.owner) == pid.map(Endpoint::Program));
-    cards
-        .flat_map(|card| card.timers.iter().map(|it| timer(cx, it, html! { <code>{ &card.setting }</code> })))
-        .collect()
+/// The timers and notes of a client.
+pub fn client_card<'a>(cx: &SceneContext<'a>, pid: u32) -> Option<&'a TimerCard> {
+    cx.timer_cards().find(|card| card.owner == Endpoint::Program(pid))
 }
 
-fn timer(cx: &SceneContext<'_>, timer: &Timer, label: Html) -> Html {
+/// The timers on a client's card. A message from the coordinator takes their place.
+pub fn of_client(cx: &SceneContext<'_>, pid: Option<u32>) -> Html {
+    let Some(card) = pid.and_then(|pid| client_card(cx, pid)) else { return Html::default() };
+    let mut ends = cx.moments().into_iter().flat_map(|moments| &moments.messages).map(|it| [it.from, it.to]);
+    if ends.any(|ends| ends.contains(&card.owner) && ends.contains(&Endpoint::Coordinator)) {
+        return Html::default();
+    }
+    card.timers.iter().map(|it| timer(cx, it, html! { <code>{ &card.setting }</code> })).collect()
+}
+
+/// A timer with the time that it has left.
+pub fn timer(cx: &SceneContext<'_>, timer: &Timer, label: Html) -> Html {
     let left_us = timer.deadline_us.map(|deadline_us| deadline_us.saturating_sub(cx.snapshot.now_us));
-    let (class, status) = match left_us.map(|left_us| left_us.div_ceil(100_000)) {
+    let running = if timer.is_stalled { "is-stalled" } else { "" };
+    let (class, status) = match left_us {
         None => ("is-idle", msg!(timers_idle).to_owned()),
-        Some(0) => ("is-expired", msg!(timers_expired).to_owned()),
-        Some(tenths) => {
-            let seconds = format!("{}.{}", tenths / 10, tenths % 10);
-            (if timer.is_stalled { "is-stalled" } else { "" }, msg!(timers_left, seconds))
+        Some(0) => (if timer.is_stalled { "is-expired" } else { "is-due" }, msg!(timers_expired).to_owned()),
+        Some(left_us) if timer.timeout_ms < 1_000 => (running, msg!(timers_left_ms, ms = left_us.div_ceil(1_000))),
+        Some(left_us) => {
+            let tenths = left_us.div_ceil(100_000);
+            (running, msg!(timers_left, seconds = format!("{}.{}", tenths / 10, tenths % 10)))
         }
     };
     let percent = left_us.unwrap_or(0) / (timer.timeout_ms.max(1) * 10);

@@ -11,7 +11,7 @@ use ottla_lab::moments::timer_cards;
 use ottla_view::{
     ActorCard, LabInput,
     messages::{ClockRequest, HistoryRequest, LessonRequest, MomentRequest, WorkerRequest, WorkerUpdate},
-    moments::{Endpoint, MomentFilter, MomentView, MomentsView},
+    moments::{Endpoint, Message, MessageKind, MomentFilter, MomentView, MomentsView},
 };
 use ottla_world::Pid;
 use play::{Phase, Position};
@@ -19,8 +19,6 @@ use play::{Phase, Position};
 /// The moments of the open step, and how far they have been played.
 #[derive(Debug, Default)]
 pub(super) struct Pacer {
-    /// Whether the lazy chunk has arrived, which has the code that finds moments.
-    is_enabled: bool,
     filter: MomentFilter,
     /// Whether moments start without playing automatically.
     is_manual: bool,
@@ -48,7 +46,7 @@ impl Pacer {
     }
 
     fn is_active(&self) -> bool {
-        self.is_enabled && !self.filter.kinds.is_empty()
+        !self.filter.kinds.is_empty()
     }
 
     /// Lets time run as usual. The moments can still be visited once they have passed.
@@ -63,17 +61,6 @@ impl Pacer {
 }
 
 impl Engine {
-    /// Whether the open step has moments, and they have not been enabled.
-    #[cfg(target_arch = "wasm32")]
-    pub(crate) fn awaits_moments(&self) -> bool {
-        !self.pacer.is_enabled && !self.pacer.filter.kinds.is_empty()
-    }
-
-    #[cfg(any(test, target_arch = "wasm32"))]
-    pub(crate) fn enable_moments(&mut self) {
-        self.pacer.is_enabled = true;
-    }
-
     pub(super) fn handle_moments(&mut self, request: &MomentRequest) -> Vec<WorkerUpdate> {
         let (position, count) = (self.pacer.position, self.moment_count());
         let mut updates = match (request, position) {
@@ -118,7 +105,7 @@ impl Engine {
 
     /// Notes an input that is about to be applied. A learner who types during the moments does not want to wait for them.
     pub(super) fn expect_moments(&mut self, input: &LabInput) {
-        if self.pacer.filter.kinds.is_empty() || !is_user_input(input) {
+        if !self.pacer.is_active() || !is_user_input(input) {
             return;
         }
         let is_done = self.session.as_ref().is_some_and(|session| session.verdict().phase.is_done());
@@ -167,6 +154,12 @@ impl Engine {
         view.current = Some(position.index as u32);
         let shown_us = if let Phase::Wait { .. } = position.phase {
             view.caption = moment.wait.clone().unwrap_or_default();
+            // A request that is held at the next moment, and was sent by the last one, is held in between.
+            let earlier = self.pacer.moments[..position.index].last().map_or(&[][..], |last| &last.messages);
+            let was_sent =
+                |held: &&Message| earlier.iter().any(|sent| (sent.from, &sent.label) == (held.from, &held.label));
+            view.messages =
+                moment.messages.iter().filter(|it| it.kind == MessageKind::Held).filter(was_sent).cloned().collect();
             self.lab.now().as_micros()
         } else {
             (view.caption, view.messages) = (moment.caption.clone(), moment.messages.clone());
@@ -178,6 +171,11 @@ impl Engine {
         {
             card.timers.retain(|_| *owner == Endpoint::Coordinator);
             card.timers.insert(0, timer.clone());
+        }
+        if let (Some((owner, note)), Phase::Read) = (&moment.note, position.phase)
+            && let Some(card) = view.cards.iter_mut().find(|card| card.owner == *owner)
+        {
+            card.notes.push(note.clone());
         }
         Some(view)
     }

@@ -5,9 +5,11 @@ use crate::engine::{GOALS_EVERY_US, advance::JUMP_SLICE_MS, clock::MAX_TICK_US};
 use ottla_view::{messages::WorkerUpdate, moments::MomentView};
 use ottla_world::Time;
 
-/// The longest real time for a timer to run down, and for any other gap between two moments, in microseconds.
+/// The real time for a timer to run down, and the longest for any other gap between two moments, in microseconds.
 const TIMER_WAIT_US: u64 = 2_800_000;
 const GAP_US: u64 = 700_000;
+/// A timer with less virtual time than this left is not watched.
+const MIN_TIMER_US: u64 = 5_000;
 /// A gap below this passes at once, so that the caption does not flicker.
 const MIN_GAP_US: u64 = 150_000;
 /// The real time in which a message travels, in microseconds. It must match `moments.css`.
@@ -53,8 +55,9 @@ impl Position {
     fn duration_us(self, moment: &MomentView) -> u64 {
         match self.phase {
             Phase::Wait { from_us } => match moment.before_us.saturating_sub(from_us) {
+                MIN_TIMER_US.. if moment.wait.is_some() => TIMER_WAIT_US,
                 ..MIN_GAP_US => 0,
-                gap_us => gap_us.min(if moment.wait.is_some() { TIMER_WAIT_US } else { GAP_US }),
+                gap_us => gap_us.min(GAP_US),
             },
             Phase::Travel if moment.messages.is_empty() => 0,
             Phase::Travel => TRAVEL_US,

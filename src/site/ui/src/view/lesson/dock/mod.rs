@@ -172,18 +172,12 @@ fn next_step(state: &State, dispatch: &Callback<Action>) -> PrimaryButton {
 
 fn done(state: &State, dispatch: &Callback<Action>) -> DockContent {
     let complete = html! { <p class="dock-done" role="status">{ Glyph::Check }{ msg!(dock_complete) }</p> };
-    let watch_again = state.replayable_input_us().map(|_| {
-        html! {
-            <Button label={msg!(dock_watch_again)} glyph={Glyph::Replay} text={msg!(dock_watch_again)} class="is-quiet"
-                on={dispatch.reform(|_| Action::InStep(StepAction::WatchAgain))} />
-        }
-    });
     let restart = (state.has_leftovers() || state.lacks_result()).then(
         || html! { <Button label={msg!(steps_restart)} class="is-quiet" on={dispatch.reform(|_| Action::RestartStep)} /> },
     );
     DockContent {
         body: Html::default(),
-        secondary: [complete].into_iter().chain(restart.or(watch_again)).collect(),
+        secondary: [complete].into_iter().chain(restart).collect(),
         primary: next_step(state, dispatch),
     }
 }

@@ -1,5 +1,6 @@
 //! Plays lessons with moments in the engine that the page uses.
 
+mod causes;
 mod page;
 
 use super::*;
@@ -23,12 +24,17 @@ fn timers(view: &ottla_view::DiagramView) -> impl Iterator<Item = &Timer> {
     moment(view).cards.iter().flat_map(|card| &card.timers)
 }
 
+/// The stage `moments-all` sets `OTTLA_ALL_MOMENTS`, to play every lesson that has moments.
 #[test]
 fn paced_skipped_and_rewound_runs_have_the_same_verdicts_and_hashes() {
-    let ids = ottla_lesson::course().iter().flat_map(|chapter| chapter.ids());
-    let lessons = Vec::from_iter(ids.map(|id| (id, lesson(id))).filter(|(_, text)| text.contains("\nmoments = ")));
-    assert!(lessons.len() >= 3);
-    for (id, text) in lessons {
+    let mut ids = vec!["first-records", "isr", "at-least-once", "compaction"];
+    if std::env::var_os("OTTLA_ALL_MOMENTS").is_some() {
+        ids = ottla_lesson::course().iter().flat_map(|chapter| chapter.ids()).collect();
+        ids.retain(|id| lesson(id).contains("\nmoments = "));
+    }
+    assert!(ids.len() >= 4);
+    for id in ids {
+        let text = lesson(id);
         let paced = Page::play(&text, Style::Paced);
         for views in &paced.moments {
             println!("{id}");
@@ -54,8 +60,10 @@ fn each_drawn_request_arrives_when_the_replicas_change() {
         let messages = std::collections::BTreeSet::from_iter(messages);
         format!("{} {ends:?} {high_watermark}", Vec::from_iter(messages).join(", "))
     };
-    let payment = all.iter().find(|views| moment(&views[0]).caption.contains("`table four`")).unwrap();
+    let payment =
+        all.iter().find(|views| views.iter().any(|view| moment(view).caption.contains("`table four`"))).unwrap();
     let expected = [
+        "2>1 Fetch, 3>1 Fetch [0, 0, 0] 0",
         "client>1 Produce [1, 0, 0] 0",
         "1>2 Records, 1>3 Records [1, 1, 1] 0",
         "2>1 Fetch offset 1, 3>1 Fetch offset 1 [1, 1, 1] 1",
@@ -149,8 +157,8 @@ fn pausing_keeps_the_moments_that_are_still_to_come() {
     page.send(ClockRequest::Pause);
     page.engine.lab.apply(&LabInput::Sync);
     (0..100).for_each(|_| page.tick());
-    assert_eq!((moment(&page.view).current, moment(&page.view).count), (Some(2), 4));
-    page.send(MomentRequest::ShowMoment(0));
+    assert_eq!((moment(&page.view).current, moment(&page.view).count), (Some(2), 5));
+    page.send(MomentRequest::ShowMoment(1));
     assert!(moment(&page.view).caption.starts_with("Checkout sends a record to"));
     page.send(LessonRequest::TryAgain);
     assert_eq!((moment(&page.view).current, moment(&page.view).count), (None, 0));
@@ -158,7 +166,8 @@ fn pausing_keeps_the_moments_that_are_still_to_come() {
 
 #[test]
 fn a_producers_card_keeps_its_last_record_while_an_earlier_one_is_acknowledged() {
-    let retries = played(&lesson("idempotence")).pop().unwrap();
+    let all = played(&lesson("idempotence"));
+    let retries = all.iter().rfind(|views| moment(&views[0]).caption.contains("**retries**")).unwrap();
     let cards = Vec::from_iter(retries.iter().map(|view| view.actors[0].last_sent.clone().unwrap()));
     assert_eq!(cards, [false, false, false, true].map(|is_acknowledged| ("carla".to_owned(), is_acknowledged)));
 }

@@ -28,7 +28,7 @@ pub(super) struct Page {
     lesson: LessonDefinition,
     style: Style,
     step: usize,
-    topics: Vec<String>,
+    filter: MomentFilter,
     pub(super) view: DiagramView,
     pub(super) output: String,
     /// For each input that had moments, the view at each of them.
@@ -56,11 +56,8 @@ impl Page {
         let lesson = LessonDefinition::parse(text).unwrap();
         let mut engine = Engine::open_lesson(Some(lesson.clone()), None, Default::default()).unwrap();
         engine.first_messages();
-        if style != Style::Unpaced {
-            engine.enable_moments();
-        }
-        let (topics, view, output, moments, steps_with_moments, outcomes) = Default::default();
-        Page { engine, lesson, style, step: 0, topics, view, output, moments, steps_with_moments, outcomes }
+        let (filter, view, output, moments, steps_with_moments, outcomes) = Default::default();
+        Page { engine, lesson, style, step: 0, filter, view, output, moments, steps_with_moments, outcomes }
     }
 
     pub(super) fn steps_that_choose_moments(&self) -> impl Iterator<Item = usize> {
@@ -75,7 +72,9 @@ impl Page {
                 Block::Step(head) => {
                     self.step = steps.next().unwrap();
                     assert!(self.step == 0 || self.engine.step_verdict().phase.is_done(), "before {}", head.name);
-                    self.topics = head.scene.map_or(self.topics.clone(), |scene| scene.topics);
+                    if let Some(scene) = head.scene {
+                        (self.filter.topics, self.filter.groups) = (scene.topics, scene.groups);
+                    }
                     self.send(LessonRequest::Begin { step: self.step as u32 });
                     self.watch(&self.lesson.staging.steps[self.step].moments.clone());
                     if self.step == last_step {
@@ -99,7 +98,9 @@ impl Page {
     }
 
     pub(super) fn watch(&mut self, kinds: &[impl ToString]) {
-        let filter = MomentFilter::new(&Vec::from_iter(kinds.iter().map(ToString::to_string)), &self.topics);
+        let kinds = Vec::from_iter(kinds.iter().filter(|_| self.style != Style::Unpaced).map(ToString::to_string));
+        let mut filter = MomentFilter::new(&kinds, &self.filter.topics);
+        filter.groups.clone_from(&self.filter.groups);
         self.send(MomentRequest::WatchMoments { filter, is_manual: false });
     }
 
