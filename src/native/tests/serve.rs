@@ -38,6 +38,7 @@ use std::{
     net::{TcpListener, TcpStream},
     path::{Path, PathBuf},
     process::{Child, ChildStdout, Command, Stdio},
+    sync::atomic::{AtomicU16, Ordering},
 };
 
 struct Server {
@@ -59,9 +60,19 @@ fn interrupt(child: &Child) {
     assert!(Command::new("sh").arg("-c").arg(format!("kill -INT {}", child.id())).status().unwrap().success());
 }
 
+/// A base port whose offsets, for the controller and ZooKeeper, overlap those of no other test.
+///
+/// The ports are below those that `--base-port 0` and the OS choose, so a server that starts meanwhile cannot take one.
 fn free_port() -> u16 {
-    // Halve an ephemeral port to leave that range, so that the controller's port above it is probably free too.
-    TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port() / 2
+    const BLOCK: u16 = 150;
+    static NEXT: AtomicU16 = AtomicU16::new(3_100);
+    loop {
+        let base = NEXT.fetch_add(BLOCK, Ordering::Relaxed);
+        assert!(base + BLOCK <= 9_000, "no block of ports is free");
+        if [base, base + 100, base + 110].into_iter().all(|port| ottla_http::socket::check_unused(port).is_ok()) {
+            return base;
+        }
+    }
 }
 
 impl Server {
@@ -79,8 +90,10 @@ impl Server {
     }
 
     fn wait_for(&mut self, expected: &str) {
-        let mut lines = (&mut self.stdout).lines();
-        assert!(lines.any(|line| line.unwrap() == expected), "the server exited before it printed {expected:?}");
+        if !(&mut self.stdout).lines().any(|line| line.unwrap() == expected) {
+            let errors = self.child.stderr.take().map(std::io::read_to_string);
+            panic!("the server exited before it printed {expected:?}: {errors:?}");
+        }
     }
 
     fn fault(&mut self, command: &str) {
