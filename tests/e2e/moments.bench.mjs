@@ -2,7 +2,7 @@
 // Run it with `cargo xtask bench-page --moments`. Only a release build has to meet the targets.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { predict } from './controls.mjs';
+import { dockButton, predict } from './controls.mjs';
 import { learn } from './learner.mjs';
 import { produceDuringPause, showMoment } from './moments.mjs';
 import { open, useSite } from './site.mjs';
@@ -63,6 +63,7 @@ for (const [lesson, until, answer] of [['rebalance', 'Add a third consumer', 'Al
     await learn(page, { until });
     await predict(page, answer);
     await page.locator('#dock-button').click();
+    if (lesson === 'batching') await dockButton(page, /^Stop the running program/).click();
     await measure(page);
   });
 }

@@ -106,6 +106,7 @@ test('a batch is drawn in its producer, and then in the log', ONLY_WHOLE, async 
   await learn(page, { until: 'Increase linger.ms' });
   await predict(page, 'About 5');
   await page.locator('#dock-button').click();
+  await dockButton(page, /^Stop the running program/).click();
   await showMoment(page, 2);
   const count = await page.locator('.batching .batch-tiles i').count();
   assert.ok(count === 20 || count === 21, String(count));

@@ -29,6 +29,7 @@ actor-no-commit = No committed offset
 ## The state of a producer's last record
 
 actor-acknowledged = ✓ acknowledged
+actor-sending = sending the next record
 actor-waiting = waiting for an acknowledgement
 actor-not-acknowledged = not acknowledged
 actor-unanswered = sent, no response expected

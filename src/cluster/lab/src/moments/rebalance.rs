@@ -103,9 +103,10 @@ impl RebalanceEvent {
 
     pub(super) fn dispensability(&self) -> u8 {
         match self {
-            Resumed(_) => 3,
-            Rejoined { revoked, .. } if revoked.is_empty() => 2,
-            Notified(_) => 1,
+            Resumed(_) => 4,
+            Rejoined { revoked, .. } if revoked.is_empty() => 3,
+            Notified(_) => 2,
+            Rejoined { .. } => 1,
             _ => 0,
         }
     }

@@ -121,3 +121,26 @@ pub(super) fn add_ids(ids: &mut Vec<i32>, more: &[i32]) {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::{super::rebalance::RebalanceEvent, *};
+    use ottla_world::{Pid, Time};
+
+    #[test]
+    fn a_rebalance_of_many_slow_members_keeps_its_assignment() {
+        let rejoined = |id| RebalanceEvent::Rejoined {
+            pids: vec![Pid(id as u32)],
+            revoked: vec![id],
+            kept: vec![],
+            is_late: true,
+        };
+        let assigned = RebalanceEvent::Assigned { idle: vec![], revoked: vec![], is_second_round: false };
+        let found = |(second, event)| {
+            let at = Time::ZERO.plus_millis(second * 1_000);
+            Found { first_at: at, at, event: Event::Rebalance(event), messages: vec![], lost_on: None, joiners: vec![] }
+        };
+        let moments = select((0_u64..).zip((0..8).map(rejoined).chain([assigned.clone()])).map(found).collect());
+        assert_eq!((moments.len(), &moments[MAX_MOMENTS - 1].event), (MAX_MOMENTS, &Event::Rebalance(assigned)));
+    }
+}

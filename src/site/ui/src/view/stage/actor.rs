@@ -244,6 +244,10 @@ fn sent_summary(cx: &SceneContext<'_>, actor_view: ActorView<'_>, is_waiting: bo
         let count = card.records + partitions.map(|row| row.in_flight).sum::<u64>();
         return html! { <span class="actor-line">{ msg!(actor_sent, count, shown = abbreviate(count)) }</span> };
     };
+    // A record that is still in the producer's batch has not replaced the last one that was sent.
+    if is_waiting && *is_acknowledged {
+        return html! { <span class="actor-line"><span class="waits">{ msg!(actor_sending) }</span></span> };
+    }
     let (class, status) = match card.acks.as_deref() {
         Some("0") => ("", msg!(actor_unanswered)),
         _ if is_waiting => ("waits", msg!(actor_waiting)),

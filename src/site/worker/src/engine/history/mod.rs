@@ -156,6 +156,13 @@ impl Engine {
         }
     }
 
+    /// Adds a checkpoint at a time that the learner is likely to visit again.
+    pub(super) fn checkpoint_now(&mut self) {
+        if !self.history.is_rewound() {
+            self.history.checkpoints.add(self.snapshot());
+        }
+    }
+
     /// The newest state of the open run.
     pub(super) fn newest(&self) -> &Lab {
         self.history.rewound.as_ref().map_or(&self.lab, |rewound| &rewound.newest.lab)

@@ -80,7 +80,10 @@ impl Engine {
             (MomentRequest::ReplayMoments, _) => self.replay_moments(),
             _ => return Vec::new(),
         };
-        updates.extend(self.collect_updates_after(FORCE_UPDATE_US, 0));
+        // A rewind has already sent its view, which is costly to build.
+        if !self.history.is_rewound() || updates.is_empty() {
+            updates.extend(self.collect_updates_after(FORCE_UPDATE_US, 0));
+        }
         updates
     }
 

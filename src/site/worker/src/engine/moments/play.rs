@@ -130,6 +130,9 @@ impl Engine {
                 return self.pacer.release();
             }
             updates.extend(self.collect_updates_after(0, self.lab.now().as_micros() - before.as_micros()));
+            if self.pacer.current().is_some_and(|(_, moment)| moment.at_us == self.lab.now().as_micros()) {
+                self.checkpoint_now();
+            }
         }
     }
 
