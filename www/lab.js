@@ -2,6 +2,7 @@
 // file, and the page that it frames stands in its own folder.
 //
 //   lesson  a lesson's id; without one the lab stands alone
+//   puzzle  the id of a lesson that opens at its puzzle
 //   variant the variant of a challenge, from 1 to 999
 //   experiment  the id of a lesson whose experiment is shown alone
 //   values  that experiment's values, as in its address: acks=all&crash=7
@@ -33,7 +34,7 @@
    */
 
   class OttlaLab extends HTMLElement {
-    static observedAttributes = ['lesson', 'variant', 'run', 'experiment', 'values', 'theme', 'page', 'height'];
+    static observedAttributes = ['lesson', 'puzzle', 'variant', 'run', 'experiment', 'values', 'theme', 'page', 'height'];
 
     /** @type {HTMLIFrameElement | null} */
     #frame = null;
@@ -76,6 +77,8 @@
       if (run) address.hash = `#/run/${encodeURIComponent(run.replace(/^.*#\/run\//, ''))}`;
       else address.hash = lesson ? `#/lesson/${encodeURIComponent(lesson)}` : '#/sandbox';
       if (!run && variant && lesson?.startsWith('challenge-')) address.hash += `/${encodeURIComponent(variant)}`;
+      const puzzle = this.getAttribute('puzzle')?.trim().toLowerCase();
+      if (puzzle && !run) address.hash = `#/lesson/${encodeURIComponent(puzzle)}/puzzle`;
       const experiment = this.getAttribute('experiment')?.trim().toLowerCase();
       if (experiment && !run) {
         address.pathname = `${address.pathname.replace(/\/(index\.html)?$/, '')}/experiment/${encodeURIComponent(experiment)}.html`;

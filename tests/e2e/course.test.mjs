@@ -41,7 +41,8 @@ function mishaps(page, lesson) {
   const between = async (now) => {
     const isCommand = async () => now.command.startsWith('Run in terminal')
       || (now.offer === 'show' && await dockButton(page, /^Edit /).count() === 0);
-    if (!state.hasErred && await isCommand()) {
+    // A puzzle refuses no command.
+    if (!state.hasErred && !now.text.includes('Goal:') && await isCommand()) {
       state.hasErred = true;
       await makeMistake(page, now);
     }

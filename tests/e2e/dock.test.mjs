@@ -85,21 +85,21 @@ for (const [size] of looks(SIZES, 'laptop')) {
   });
 
   test(`a prediction is recorded, then tested, and only then explained (${size})`, ONLY_WHOLE, async (t) => {
-    const { page, check } = await lesson(t, 'acks', size);
-    await learn(page, { until: 'Kill the leader' });
+    const { page, check } = await lesson(t, 'isr', size);
+    await learn(page, { until: 'Produce during the pause' });
     await dockButton(page, 'Choose a prediction first').waitFor();
     await check('predict-open');
-    await predict(page, 'Both survive');
-    await predict(page, 'Both are lost');
+    await predict(page, 'Within milliseconds');
+    await predict(page, 'Only when broker 3 resumes');
     await check('predict');
-    await dockButton(page, /fault kill 1/).click();
+    await dockButton(page, /coffee/).click();
     await dockButton(page, 'Skip to the result').waitFor();
     await shot(page, `step-predict-running-${size}`);
-    assert.match(await stepText(page), /You predicted\s+Both are lost/);
-    assert.doesNotMatch(await stepText(page), /What happened|did not retry/);
+    assert.match(await stepText(page), /You predicted\s+Only when broker 3 resumes/);
+    assert.doesNotMatch(await stepText(page), /What happened|waits only for the current ISR/);
     await dockButton(page, 'Skip to the result').click();
     await page.locator('.guess', { hasText: 'What happened' }).waitFor();
-    assert.match(await stepText(page), /did not retry/);
+    assert.match(await stepText(page), /waits only for the current ISR/);
     await check('reveal');
     await openTimeline(page);
     await check('reveal-timeline');
@@ -108,7 +108,7 @@ for (const [size] of looks(SIZES, 'laptop')) {
     await page.getByRole('button', { name: 'Replay the moments' }).click();
     await settles(page, async () => await now() < end - 3000, true);
     await page.goto(new URL('review.html', page.url()).href);
-    await page.getByText('What happens to the two new records?').waitFor();
+    await page.getByText('When is the next payment acknowledged?').waitFor();
   });
 
   test(`a step opens its file beside the terminal, and marks the line that it quotes (${size})`, ONLY_PYTHON, async (t) => {
@@ -192,8 +192,9 @@ test('a quoted column heading marks its cells too', ONLY_WHOLE, async (t) => {
 test('the ISR names its brokers, and says when it is below the minimum', async (t) => {
   const { page } = await lesson(t, 'min-isr', 'laptop');
   const label = () => page.locator('.isr-label').allInnerTexts();
+  await learn(page, { until: 'Repeat the failure' });
   await settles(page, label, ['ISR: brokers 1, 2, 3 · meets min.insync.replicas=2']);
-  await type(page, 1, 'fault stop 2; fault stop 3');
+  await type(page, 2, 'fault stop 2; fault stop 3');
   await settles(page, label, ['ISR: broker 1 · below min.insync.replicas=2']);
 });
 

@@ -63,6 +63,13 @@ test('a lesson in a blog tells its goals, and nothing that was typed', async (t)
   assert.deepEqual(errors, []);
 });
 
+test('a puzzle opens in a blog', ONLY_WHOLE, async (t) => {
+  const { page, frame, errors } = await read(t);
+  await page.locator('ottla-lab').evaluate((element) => element.setAttribute('puzzle', 'min-isr'));
+  await frame.getByText('Goal: Get a record acknowledged').waitFor();
+  assert.deepEqual(errors, []);
+});
+
 test('the theme attribute works when third-party storage is blocked', ONLY_WHOLE, async (t) => {
   const { frame, errors } = await read(t, () => {
     Object.defineProperty(globalThis, 'localStorage', { get() { throw new DOMException('Access is denied', 'SecurityError'); } });

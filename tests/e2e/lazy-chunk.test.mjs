@@ -63,7 +63,7 @@ test('the first lesson needs no lazy chunk and stays within the download budget'
 
 test('lessons and manual pages are not in the engine', ONLY_RELEASE, async () => {
   const has = async (file, text) => (await readFile(`${DIST}/${await built(file)}`)).includes(text);
-  for (const [file, text] of [['lessons/acks.json', 'but no tip was lost'], ['engine_lazy.wasm', 'decode instead of encode']]) {
+  for (const [file, text] of [['lessons/acks.json', 'Which producer would not retry?'], ['engine_lazy.wasm', 'decode instead of encode']]) {
     assert.deepEqual([await has(file, text), await has('engine_bg.wasm', text)], [true, false], text);
   }
 });

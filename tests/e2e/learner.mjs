@@ -23,7 +23,7 @@ const DOCK = '#dock-button';
 const SOLUTION = '.dock-assists button:has-text("solution")';
 const CONFIRM = '.dock-assists .is-danger';
 /// What is pressed for each offer, if not the dock's button.
-const BUTTONS = { answer: '#answers input', show: SOLUTION };
+const BUTTONS = { answer: '#answers input', show: SOLUTION, moment: '.dock-assists button:has-text("Skip the moments")' };
 
 /// What somebody sees who looks at the page. Runs there.
 function seen() {
@@ -31,7 +31,7 @@ function seen() {
   const [screen, dock, button] = ['main.screen', '.dock', '#dock-button'].map((selector) => document.querySelector(selector));
   const purpose = button?.dataset.purpose;
   const isTesting = document.querySelector('ottla-code [data-testing]') !== null;
-  const isPuzzle = ['type', 'save', 'undo'].includes(purpose) || (purpose === 'run' && shown('#dock-blank').length > 0);
+  const isPuzzle = ['type', 'save', 'undo', 'select', 'start'].includes(purpose) || (purpose === 'run' && shown('#dock-blank').length > 0);
   const offered = isPuzzle ? 'show' : { choose: 'answer', restart: 'missed', leave: undefined }[purpose] ?? purpose;
   const offer = isTesting || button?.ariaDisabled === 'true' || offered === 'leave' ? undefined : offered;
   const command = offered === 'run' ? button.ariaLabel ?? '' : '';

@@ -5,6 +5,7 @@ import { dockButton, predict } from './controls.mjs';
 import { applied } from './engine.mjs';
 import { learn } from './learner.mjs';
 import { produceDuringPause, showMoment } from './moments.mjs';
+import { choose } from './selection.mjs';
 import { ONLY_WHOLE, open, settles, useSite, violations } from './site.mjs';
 import { saved } from './stored.mjs';
 import { sees, type } from './terminal.mjs';
@@ -54,18 +55,14 @@ test('with reduced motion the moments are stills, and the result waits for the l
 test('moments play by themselves with the terminal, and typing does not wait for them', async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/at-least-once', ...LAPTOP });
   await page.locator('[data-server="coordinator"]').waitFor();
-  await type(page, 1, 'order-processor --crash-at after-processing:3');
+  await dockButton(page, 'Start Billing').click();
   await page.locator('.moments[data-moment="2"]').waitFor();
   await showMoment(page, 2);
   await applied(page);
   assert.doesNotMatch(await page.locator('.terminal.is-current').innerText(), /booked/);
   await type(page, 2, 'sleep 0.1; echo $((6 * 7))-typed');
   await sees(page, 2, /42-typed/);
-  await dockButton(page, /^Next/).waitFor();
-
-  await page.getByRole('button', { name: 'Replay the moments' }).click();
-  await page.locator('.message', { hasText: 'Charge' }).waitFor();
-  await dockButton(page, /^Next/).waitFor();
+  await dockButton(page, 'Try again').waitFor();
   assert.deepEqual(errors, []);
 });
 
@@ -73,8 +70,7 @@ test('each partition is tied to its member, except while it is revoked', async (
   const { page, errors } = await open(t, { path: '#/lesson/rebalance', reducedMotion: 'reduce', ...LAPTOP });
   const ties = () => page.locator('.tie').evaluateAll((all) => all.map((tie) => tie.classList[1]).sort());
   await settles(page, ties, ['hue-0', 'hue-0', 'hue-1']);
-  await predict(page, 'All three');
-  await dockButton(page, /--group eager/).click();
+  await choose(page, /^Consumer C/, 'Start in the group eager');
   await showMoment(page, 1);
   const count = await page.locator('.moment-number').count();
   await showMoment(page, count - 2);

@@ -44,36 +44,39 @@ for (const [name, screen, options] of SCREENS) {
 }
 
 test('a mistake after an accepted task is undone without that task', ONLY_WHOLE, async (t) => {
-  const { page, errors } = await open(t, { path: '#/lesson/acks', ...LAPTOP });
-  await learn(page, { until: 'Cut the leader' });
+  const { page, errors } = await open(t, { path: '#/lesson/broker-returns', ...LAPTOP });
+  await learn(page, { until: 'Produce an unreplicated record' });
+  await page.getByRole('button', { name: 'Show the solution' }).click();
   await dockButton(page, /^Run in terminal 3/).click();
-  await dockButton(page, 'Send in terminal 1: two euros').waitFor();
+  await dockButton(page, 'Send in terminal 1: coffee').waitFor();
   await type(page, 3, 'fault kill 1');
-  await advice(page, 'Broker 1 must be the leader');
+  await advice(page, 'Both followers must stay in the ISR');
   await shot(page, 'recovery-undo');
   await dockButton(page, 'Undo').click();
   await advice(page, 'removed a crash (SIGKILL) of node 1');
-  await dockButton(page, 'Send in terminal 1: two euros').waitFor();
+  await dockButton(page, 'Send in terminal 1: coffee').waitFor();
   await shot(page, 'recovery-undone');
   await stepMenu(page, LESSON_CLUSTER);
-  await dockButton(page, /^Run in terminal 3/).waitFor();
+  await page.locator('.dock[data-done="2"]').waitFor();
   await learn(page, { before: ({ purpose }) => assert.notEqual(purpose, 'restart') });
   assert.deepEqual(errors, []);
 });
 
 test('a refused answer stays in its blank, and the button asks for another one', ONLY_WHOLE, async (t) => {
-  const { page, errors } = await open(t, { path: '#/lesson/at-least-once', ...LAPTOP });
+  const { page, errors } = await open(t, { path: '#/lesson/min-isr', ...LAPTOP });
+  await learn(page, { until: 'Require two replicas' });
+  await dockButton(page, /fault heal/).click();
   const blank = page.locator('#dock-blank');
-  await blank.fill('after-processing:2');
-  await dockButton(page, 'Run').click();
+  await blank.fill('3');
+  await dockButton(page, /^Run/).click();
   await dockButton(page, 'Undo and run again').waitFor();
-  assert.equal(await blank.inputValue(), 'after-processing:2');
-  for (const answer of ['after-processing:2', '']) {
+  assert.equal(await blank.inputValue(), '3');
+  for (const answer of ['3', '']) {
     await blank.fill(answer);
     await dockButton(page, 'Undo and run again').click();
     await page.locator('#dock-blank:focus').waitFor();
   }
-  await blank.fill('after-processing:3');
+  await blank.fill('2');
   await dockButton(page, 'Undo and run again').click();
   await page.locator('.dock-done').waitFor();
   assert.deepEqual(errors, []);

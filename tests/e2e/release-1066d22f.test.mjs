@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { progressOf } from './challenge.mjs';
 import { measures } from './experiment.mjs';
+import { newVersionButton } from './revisions.mjs';
 import { open, useSite } from './site.mjs';
 import { restore, saved } from './stored.mjs';
 import { topic } from './terminal.mjs';
@@ -14,11 +15,11 @@ const sample = async (name) => (await readFile(new URL(`../stored/1066d22f/${nam
 const { lessons } = JSON.parse(JSON.parse(await sample('page.json')).local_storage['ottla-progress']);
 const hasRecord = (page, name, value) => topic(page, name).getByRole('button', { name: value }).first().waitFor();
 
-test('the lesson has its step, the incident its harm, and the Compose lab its records', async (t) => {
+test('the lesson has its records, the incident its harm, and the Compose lab its records', async (t) => {
   const { page, errors, url } = await open(t, { path: 'icon.svg', ready: false });
   await restore(page, '1066d22f/page.json');
   await page.goto(`${url}#/lesson/acks`);
-  await page.locator('.screen[data-step="2"] .dock[data-done="4"]').waitFor();
+  await newVersionButton(page).waitFor();
   await hasRecord(page, 'payments', 'table four');
   await page.goto(`${url}#/lesson/challenge-operations`);
   await page.locator('#verdict', { hasText: 'Fixed, with harm' }).waitFor();

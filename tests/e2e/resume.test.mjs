@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { dockButton, openTimeline, selectTerminal } from './controls.mjs';
+import { openTimeline, selectTerminal } from './controls.mjs';
 import { learn } from './learner.mjs';
 import { retry } from './retry.mjs';
 import { hasChanged, newVersionButton } from './revisions.mjs';
@@ -18,20 +18,20 @@ const stepsDone = (page) => page.locator('main.screen').getAttribute('data-step'
 const notice = (page) => page.locator('.notice', { hasText: 'saved disks' });
 const offset = (page, lane, number) => place(page, `record:${lane}@${number}`).first();
 
-/// The lesson on acks in its third step: two producers run, and each has produced a record.
-async function thirdStep(t) {
+/// The lesson on acks at its puzzle: the producers run, and each has produced a record.
+async function atPuzzle(t) {
   const opened = await open(t, { path: '#/lesson/acks' });
   const { page } = opened;
   await hasBrokers(page);
-  await learn(page, { until: "Cut the leader's replication links" });
+  await learn(page, { until: 'Lose an acknowledged record' });
   await offset(page, 'payments-0', 0).waitFor();
-  assert.equal(await stepsDone(page), 2);
+  assert.equal(await stepsDone(page), 3);
   return opened;
 }
 
 async function loseRecord(page) {
-  await dockButton(page, /fault link 1 2 cut/).click();
-  await dockButton(page, /^Send in terminal 1/).waitFor();
+  await type(page, 3, 'fault link 1 2 cut; fault link 1 3 cut');
+  await page.locator('.link-button.bad').nth(3).waitFor();
   await type(page, 1, 'doomed');
   await record(page, 'tips', 'doomed').waitFor();
   await type(page, 3, 'fault kill 1');
@@ -39,7 +39,7 @@ async function loseRecord(page) {
 }
 
 test('programs, faults, terminals, counts and the step survive each way of leaving', async (t) => {
-  const { page, errors, url } = await thirdStep(t);
+  const { page, errors, url } = await atPuzzle(t);
   await loseRecord(page);
   const ways = {
     reload: () => page.reload(),
@@ -58,7 +58,7 @@ test('programs, faults, terminals, counts and the step survive each way of leavi
     await leaveAndReturn();
     await inScrollback(page, 3, 'fault kill 1');
     await page.locator('.toolbar-faults', { hasText: /Broker 1 down.*1 lost/s }).waitFor();
-    await settles(page, () => stepsDone(page), 2);
+    await settles(page, () => stepsDone(page), 3);
     assert.equal(await notice(page).count() + await page.locator('[role=log] .is-past').count(), 0, name);
     // The producer still runs.
     await type(page, 1, name);
@@ -72,7 +72,7 @@ test('programs, faults, terminals, counts and the step survive each way of leavi
 });
 
 test('after a run that replays differently the step restarts with its programs', ONLY_WHOLE, async (t) => {
-  const { page, errors, url } = await thirdStep(t);
+  const { page, errors, url } = await atPuzzle(t);
   await loseRecord(page);
   await saved(page, 'acks');
   await page.goto(`${url}icon.svg`);
@@ -85,13 +85,13 @@ test('after a run that replays differently the step restarts with its programs',
   await shot(page, 'resume-recovered');
   await notice(page).getByRole('button', { name: 'Restart this step' }).click();
   await notice(page).waitFor({ state: 'detached' });
-  await settles(page, () => stepsDone(page), 2);
+  await settles(page, () => stepsDone(page), 3);
   await loseRecord(page);
   assert.deepEqual(errors, []);
 });
 
 test('without its journal a lesson has its records and offers to restart', async (t) => {
-  const { page, url } = await thirdStep(t);
+  const { page, url } = await atPuzzle(t);
   await page.goto(`${url}#/sandbox`);
   await topic(page, 'tips').waitFor({ state: 'detached' });
   await saved(page, 'sandbox');

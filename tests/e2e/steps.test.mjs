@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { dockButton, openTimeline, stepMenu } from './controls.mjs';
+import { learn } from './learner.mjs';
 import { ONLY_WHOLE, WIDE, looks, open, settles, shot, useSite, violations } from './site.mjs';
 import { saved } from './stored.mjs';
 import { hasBrokers, idle, inScrollback, output, topic, type } from './terminal.mjs';
@@ -10,24 +11,17 @@ useSite();
 
 const PHONE = { width: 390, height: 844 };
 
-const CUT = 'Cut the leader\'s replication links';
+const CUT = 'Produce an unreplicated record';
 
-/// The lesson on acks up to the step in which the leader is cut off.
+/// The lesson on a broker's return, up to the task after the leader is cut off.
 async function toCut(t, options) {
-  const { page, errors } = await open(t, { path: '#/lesson/acks', ...options });
+  const { page, errors } = await open(t, { path: '#/lesson/broker-returns', ...options });
   const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
   const press = (name) => dockButton(page, name).click();
-  await hasBrokers(page);
-  await press(/^Run in terminal 1: kafka-console-producer/);
-  await press('Send in terminal 1: one euro');
-  await press('Next: Produce with acks=all');
-  await press(/^Run in terminal 2: kafka-console-producer/);
-  await press('Send in terminal 2: table four');
   const record = (name, value) => topic(page, name).getByRole('button', { name: value }).first();
-  await record('tips', 'one euro').waitFor();
-  await record('payments', 'table four').waitFor();
-  await press(`Next: ${CUT}`);
-  await lesson.getByRole('heading', { name: CUT }).waitFor();
+  await learn(page, { until: CUT });
+  await lesson.getByRole('button', { name: 'Show the solution' }).click();
+  await press(/^Run in terminal 3: fault link/);
   return { page, errors, lesson, press, record };
 }
 
@@ -112,22 +106,21 @@ test('a finished step can be read again, and done again', ONLY_WHOLE, async (t) 
 });
 
 test('the open step and what was done in it are there again after a reload', ONLY_WHOLE, async (t) => {
-  const { page, errors, lesson, press, record } = await toCut(t);
-  await press(/^Run in terminal 3: fault link/);
-  await lesson.getByRole('button', { name: 'Send in terminal 1: two euros' }).waitFor();
+  const { page, errors, lesson, record } = await toCut(t);
+  await lesson.getByRole('button', { name: 'Send in terminal 1: coffee' }).waitFor();
   await inScrollback(page, 3, 'fault link');
   await idle(page, 3);
-  await saved(page, 'acks');
+  await saved(page, 'broker-returns');
   await page.reload();
   await lesson.getByRole('heading', { name: CUT }).waitFor();
   await inScrollback(page, 3, 'fault link 1 2 cut; fault link 1 3 cut');
-  await lesson.getByRole('button', { name: 'Send in terminal 1: two euros' }).waitFor();
+  await lesson.getByRole('button', { name: 'Send in terminal 1: coffee' }).waitFor();
   assert.equal(await lesson.getByRole('button', { name: /^Run in terminal 3/ }).count(), 0, 'that is done');
-  await lesson.getByRole('button', { name: /^Step 3 of/ }).waitFor();
-  await record('tips', 'one euro').waitFor();
+  await lesson.getByRole('button', { name: /^Step 2 of/ }).waitFor();
+  await record('payments', 'rent').waitFor();
   assert.deepEqual(await page.locator('.notice', { hasText: 'saved disks' }).allInnerTexts(), [], 'the run resumed');
   await type(page, 1, 'still running');
-  await record('tips', 'still running').waitFor();
+  await record('payments', 'still running').waitFor();
   assert.deepEqual(errors, []);
 });
 
@@ -136,11 +129,9 @@ for (const [name, options] of looks({
 }, 'dark')) {
   test(`no accessibility violation in the middle of a lesson, ${name}`, ONLY_WHOLE, async (t) => {
     const { page, lesson, press, record } = await toCut(t, options);
-    await press(/^Run in terminal 3: fault link/);
-    await press('Send in terminal 1: two euros');
-    await press('Send in terminal 2: table five');
-    await record('tips', 'two euros').waitFor();
-    await lesson.getByText('The Checkout is still waiting').waitFor();
+    await press('Send in terminal 1: coffee');
+    await record('payments', 'coffee').waitFor();
+    await lesson.getByText('but only broker 1 has it').waitFor();
     await shot(page, `steps-middle-${name}`);
     assert.deepEqual(await violations(page), []);
     await press('Next: Kill the leader');

@@ -43,6 +43,7 @@ const SITE = {
   Glossary: ['glossary.html'],
   'Error index': ['errors.html'],
   Installation: ['install.html'],
+  'On your own machine': ['own-machine.html'],
   Examples: ['examples.html'],
   Manual: ['manual.html'],
   'A page of the manual': ['docs/using.html'],

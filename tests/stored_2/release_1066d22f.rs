@@ -22,9 +22,8 @@ fn reopen(lesson: Option<LessonDefinition>, replays: bool) -> (Engine, Vec<Updat
 
 #[test]
 fn the_lesson_has_its_step_and_keeps_the_undone_attempt_as_another_run() {
-    let present = LessonDefinition::without_prose("acks").unwrap();
-    for (lesson, replays) in [(lesson_file("acks"), true), (present.clone(), true), (present, false)] {
-        let (mut engine, updates) = reopen(Some(lesson), replays);
+    for replays in [true, false] {
+        let (mut engine, updates) = reopen(Some(lesson_file("acks")), replays);
         assert_eq!(status(&updates).step, 2);
         assert_eq!(status(&updates).done, [0, 1, 2, 3]);
         assert_eq!(records(engine.lab(), "tips"), "one euro\n");
@@ -36,6 +35,20 @@ fn the_lesson_has_its_step_and_keeps_the_undone_attempt_as_another_run() {
         });
         engine.handle_request(&HistoryRequest::GoOnWith { run: undone.unwrap().id }.into());
         assert_eq!(records(engine.lab(), "payments"), "mistake\n");
+    }
+}
+
+#[test]
+fn the_present_lesson_offers_its_new_steps_and_keeps_the_records_and_the_other_run() {
+    for replays in [true, false] {
+        let present = LessonDefinition::without_prose("acks").unwrap();
+        let (engine, updates) = reopen_from(&database("1066d22f/page.json"), Some(present), replays);
+        assert!(engine.is_outdated());
+        assert_eq!(records(engine.lab(), "tips"), "one euro\n");
+        assert_eq!(records(engine.lab(), "payments"), "table four\n");
+        let is_other_run =
+            |update: &Update| matches!(update, Update::History(HistoryUpdate::OtherRuns(runs)) if !runs.is_empty());
+        assert!(updates.iter().any(is_other_run));
     }
 }
 

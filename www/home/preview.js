@@ -25,6 +25,8 @@ export async function showPreview(home) {
   if (document.documentElement.dataset.engine === 'none') {
     pane.append(h('p', {}, h('a', { href: `./lesson/${link.dataset.lesson}.html` }, message('home-read-lesson'))));
   }
+  // A puzzle's address does not open the first step.
+  if (/\/puzzle\/*$/.test(location.hash)) return;
   /** @type {Block[]} */
   const blocks = JSON.parse(await textOf(link.dataset.lesson));
   for (const block of blocks.filter((block) => READ_BLOCKS.some((kind) => kind in block))) {

@@ -88,6 +88,9 @@ measure-value = { $name ->
         [one] Group { $first } has { $value } member
        *[other] Group { $first } has { $value } members
     }
+    [returned_partitions] The number of partitions that went back to their member of { $first } in one rebalance is { $value }
+    [missed] The first record of { $first } that a restarted consumer missed is { $value }
+    [acknowledged_alone] The number of acks=all records in { $first } that a leader acknowledged alone is { $value }
     [idle_members] Group { $first } has { $value } idle { $value ->
         [one] member
        *[other] members
@@ -272,6 +275,9 @@ measure-absent = { $name ->
     [group_type] Group { $first } does not exist
     [generation] Group { $first } does not exist
     [lag] Group { $first } does not exist
+    [returned_partitions] Group { $first } does not exist
+    [missed] No restarted consumer has missed a record of { $first }
+    [acknowledged_alone] No record of { $first } has been acknowledged yet
     [committed] Group { $first } has not committed any offsets
     [surplus] Topic { $first } or topic { $second } does not exist
     [largest_increase] Topic { $first } has no counts yet

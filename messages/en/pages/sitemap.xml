@@ -4,6 +4,7 @@
   <url><loc>{{ site_url }}challenges.html</loc></url>
   <url><loc>{{ site_url }}manual.html</loc></url>
   <url><loc>{{ site_url }}install.html</loc></url>
+  <url><loc>{{ site_url }}own-machine.html</loc></url>
   <url><loc>{{ site_url }}glossary.html</loc></url>
   <url><loc>{{ site_url }}errors.html</loc></url>
   <url><loc>{{ site_url }}compose.html</loc></url>

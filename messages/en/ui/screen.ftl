@@ -38,6 +38,7 @@ summary-next-optional = Next optional lesson on the { $path } path
 summary-path-end = This is the end of the { $path } path
 summary-next-path = Continue with the { $path } path
 summary-optional = Optional: { $title }
+summary-own-machine = On your own machine
 summary-open-sandbox = Open the sandbox
 
 ## Terminals
@@ -72,7 +73,7 @@ fault-in-effect = { $node } { $what }
 
 sandbox-choose = Choose a starting point
 sandbox-choose-about = Each starting point creates its topics and leaves its clients running. You can also type any command in the terminal.
-sandbox-intro = This cluster runs in your browser, so nothing here affects a real system. Break it with Faults, and rewind it with Timeline.
+sandbox-intro = This cluster runs in your browser, so nothing here affects a real system. Select a broker or client in the diagram to break it, or a producer to follow one of its records.
 sandbox-cluster-unknown = Cluster
 sandbox-cluster = Kafka { $version } · { $brokers ->
     [one] 1 broker
@@ -83,7 +84,7 @@ sandbox-cluster = Kafka { $version } · { $brokers ->
    *[other] { $topics } topics
 }
 sandbox-faults = Inject faults
-sandbox-faults-about = Open Faults above the diagram to kill or pause a broker, fill its disk or cut its network links. In a terminal, use the fault command.
+sandbox-faults-about = Select a broker to crash it, pause it or cut its links. Faults, above the diagram, can also fill its disk or skew its clock. In a terminal, use the fault command.
 sandbox-rewind = Rewind
 sandbox-rewind-about = Open Timeline and drag it to see the cluster at any earlier moment. If you run a command or inject a fault there, a new run starts and the old one is saved.
 sandbox-why = Ask why

@@ -30,3 +30,8 @@ error-lesson-setup = the lesson's setup command failed: { $script }
 error-journal-too-large = the file is larger than { $limit } MiB
 error-too-many-terminals = the run has { $terminals } terminals; the maximum is { $limit }
 error-lesson-cluster = The lesson's own commands do not reach this step, so your cluster is unchanged. Tell the lesson's author.
+
+## The clients in the captions of a record that is followed in the sandbox
+
+followed-producer = Producer
+followed-consumer = Consumer

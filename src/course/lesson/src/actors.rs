@@ -120,7 +120,13 @@ pub(crate) fn cards(actors: &[Actor], tasks: &[Task], progress: &Progress, lab: 
             players[actor].push(Player { pid, command: &command.line, terminal, exit, has_done_task, behavior });
         }
     }
-    actors.iter().zip(&players).map(|(actor, players)| card(actor, players, lab)).collect()
+    actors.iter().zip(&players).map(|(actor, players)| with_command(card(actor, players, lab), &runs, lab)).collect()
+}
+
+fn with_command(mut card: ActorCard, runs: &OrderedMap<Pid, (ActionId, &ProgramRun)>, lab: &Lab) -> ActorCard {
+    let line = card.pids.last().and_then(|pid| lab.command_text(runs.get(&Pid(*pid))?.1.line?));
+    card.command = line.filter(|line| !line.contains([';', '|', '&', '\n'])).map(str::to_owned);
+    card
 }
 
 fn card(actor: &Actor, players: &[Player<'_>], lab: &Lab) -> ActorCard {

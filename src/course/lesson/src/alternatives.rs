@@ -2,7 +2,7 @@
 
 use crate::{
     Finding, Step,
-    check::STEP_DELAY_MS,
+    check::{READING_MS, STEP_DELAY_MS},
     check_code::Tester,
     hints,
     scripted_learner::{Blocked, ScriptedLearner},
@@ -31,9 +31,16 @@ pub(crate) fn check_alternatives<'l>(tester: &'l Tester<'l>, lab: Lab, is_quick:
         for command in task.check.refuses.iter().filter(|_| !is_repeat) {
             let mut trial = learner.clone();
             run(&mut trial, &task, command);
+            if task.check.is_puzzle() {
+                // A miss is not final, so it must still be one when its effects have settled.
+                stays_unsolved(&mut trial);
+            }
             findings.extend(
                 trial.expect_refusal().err().map(|problem| Finding(format!("the mistake {command:?} {problem}"))),
             );
+        }
+        if task.check.is_puzzle() && !stays_unsolved(&mut learner.clone()) {
+            findings.push(Finding(format!("doing nothing solves the puzzle in step {}", task.step + 1)));
         }
         if learner.task_number() == last || learner.complete(&task).is_err() {
             break;
@@ -41,6 +48,15 @@ pub(crate) fn check_alternatives<'l>(tester: &'l Tester<'l>, lab: Lab, is_quick:
         previous = Some(task.check);
     }
     findings
+}
+
+/// Judges the open task every second for a minute. Returns whether it is still not done.
+fn stays_unsolved(learner: &mut ScriptedLearner<'_>) -> bool {
+    (0..READING_MS / 1_000).all(|_| {
+        learner.lab.run_for_ms(1_000);
+        let status = learner.status();
+        !learner.is_done(&status)
+    })
 }
 
 fn must_accept(mut trial: ScriptedLearner<'_>, task: &Task, command: &str, is_quick: bool) -> Result<(), String> {
@@ -69,5 +85,57 @@ fn run(learner: &mut ScriptedLearner<'_>, task: &Task, command: &str) {
         // The lines of a here-document are pasted at once.
         learner.wait_ms(if command.contains("<<") { STEP_DELAY_MS / 8 } else { STEP_DELAY_MS });
         learner.status();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{LessonDefinition, check::open_lab};
+
+    const LESSON: &str = r#"+++
+id = "acks"
+title = "T"
+minutes = 3
+lab = { brokers = 2, controllers = 1, seed = 1 }
+setup = []
++++
+:::step Puzzle
+:::
+:::predict
+question = "Q"
+answers = ["A"]
+correct = 0
+because = "B"
+:::
+:::puzzle 1 Take broker 1 down
+solved = "state 1 = down"
+routes = ["fault kill 1", "fault stop 1"]
+near_misses = ["fault kill 2"]
+miss = [{ when = "state 2 = down", say = "That was broker 2." }]
+:::
+:::goal down G
+:::
+:::summary
+S
+:::
+"#;
+
+    #[test]
+    fn a_puzzle_needs_a_second_route_and_fails_for_a_near_miss_and_for_doing_nothing() {
+        let findings = |text: &str| {
+            let lesson = LessonDefinition::parse(text).unwrap();
+            check_alternatives(&Tester::new(&lesson, None), open_lab(&lesson).unwrap(), true)
+        };
+        assert_eq!(findings(LESSON), []);
+        for (right, wrong, expected) in [
+            ("fault stop 1", "fault pause 1", "is not accepted"),
+            ("fault kill 2", "fault kill 2; sleep 20; fault kill 1", "is accepted"),
+            ("fault kill 2", "ls", "gets no feedback"),
+            ("setup = []", "setup = ['(sleep 50; fault kill 1) &']", "doing nothing solves the puzzle"),
+        ] {
+            let found = findings(&LESSON.replace(right, wrong));
+            assert!(found.iter().any(|Finding(text)| text.contains(expected)), "{wrong}: {found:?}");
+        }
     }
 }

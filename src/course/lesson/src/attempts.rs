@@ -57,7 +57,7 @@ fn check_valid_variations(mut learner: ScriptedLearner<'_>) -> Result<(), Blocke
             Some(Requirement::Input(input)) if !input.is_exact && task.effect.is_none() => {
                 text = format!("{}my own text {}", input.key().unwrap_or_default(), learner.lab.entries().len());
             }
-            Some(Requirement::Program(program)) => {
+            Some(Requirement::Program(program)) if !task.check.is_puzzle() => {
                 if let Some(free) = program.free() {
                     text = text.replace(&free.written, &free.written.replace(&free.value, "my-own-name"));
                 }
@@ -137,7 +137,7 @@ fn check_wrong_attempts(mut learner: ScriptedLearner<'_>) -> Result<(), Finding>
 /// lesson can be completed from there.
 fn check_refusals(learner: &mut ScriptedLearner<'_>, block: &Block, task: &Task) -> Result<(), String> {
     let status = learner.status();
-    if learner.is_done(&status) {
+    if learner.is_done(&status) || task.check.is_puzzle() {
         return Ok(());
     }
     for attempt in wrong_attempts(block, task, &learner.lab) {

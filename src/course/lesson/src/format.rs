@@ -319,6 +319,9 @@ impl Lesson {
         if self.goals.iter().any(Goal::is_step_goal) && (!self.is_rehearsed() || self.steps().next().is_none()) {
             return missing("in a lesson with code or without steps, each goal is a [[goal]] with a `when`");
         }
+        if !self.is_rehearsed() && self.blocks.iter().any(|it| matches!(it, Block::Check(check) if check.is_puzzle())) {
+            return missing("a lesson with a :::puzzle needs a :::goal, and cannot have code");
+        }
         let ids: OrderedSet<&String> = self.goals.iter().map(|goal| &goal.id).collect();
         if self.is_rehearsed() && ids.len() < self.goals.len() {
             return missing("two goals have the same ID");

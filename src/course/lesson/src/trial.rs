@@ -233,7 +233,7 @@ mod tests {
     use crate::LessonDefinition;
 
     fn report(script: &str) -> Result<String, String> {
-        LessonDefinition::by_id("acks").unwrap().try_tasks(script, false).map_err(|finding| finding.0)
+        crate::task::tests::with_fault_tasks().try_tasks(script, false).map_err(|finding| finding.0)
     }
 
     #[test]

@@ -6,6 +6,7 @@ use crate::{
     Block, CommandHint, Condition, Place, Reference, SOLUTION, STARTER, Staging, TaskCaption, TaskCheck, TestTask,
     code_digest,
     condition::take_placeholders,
+    puzzle,
     sections::{Section, first_word, sections},
     step_head,
 };
@@ -58,6 +59,7 @@ pub(crate) fn parse(body: &str) -> Result<(Vec<Block>, Staging), String> {
         }
     }
     parser.expect_no_pending_place()?;
+    parser.expect_puzzles_alone()?;
     link_edits(&mut parser.blocks)?;
     Ok((parser.blocks, parser.staging))
 }
@@ -92,13 +94,38 @@ impl BodyParser {
             // `split_lesson` adds these to the header.
             "wrong" | "experiment" => {}
             "look" => self.add_look(rest, inner).map_err(|error| format!(":::{name}: {error}"))?,
+            "puzzle" => self.add_puzzle(name, rest, inner)?,
             "notes" => self.add_notes(inner).map_err(|error| format!(":::notes: {error}"))?,
             _ => {
                 let instruction = if matches!(kind, "run" | "type") { first_word(rest).1 } else { "" };
-                let caption = TaskCaption { instruction: instruction.to_owned(), notes: Vec::new() };
+                let caption = TaskCaption {
+                    instruction: instruction.to_owned(),
+                    notes: Vec::new(),
+                    is_in_diagram: kind == "act",
+                };
                 let blocks = parse_directive(name, inner)?;
                 self.staging.tasks.extend(blocks.iter().filter(|block| block.is_task()).map(|_| caption.clone()));
                 self.blocks.extend(blocks);
+            }
+        }
+        Ok(())
+    }
+
+    fn add_puzzle(&mut self, name: &str, rest: &str, inner: &str) -> Result<(), String> {
+        let (terminal, goal) = first_word(rest);
+        let (blocks, starts) = puzzle::parse(parse_terminal(name, terminal)?, goal, inner)
+            .map_err(|error| format!(":::puzzle: {error}"))?;
+        self.staging.steps.last_mut().ok_or(":::puzzle: it must be in a :::step")?.puzzle = Some(starts);
+        self.staging.tasks.push(TaskCaption { is_in_diagram: true, ..TaskCaption::default() });
+        self.blocks.extend(blocks);
+        Ok(())
+    }
+
+    fn expect_puzzles_alone(&self) -> Result<(), String> {
+        let steps = self.blocks.split(|block| matches!(block, Block::Step(_))).skip(1);
+        for (blocks, staging) in steps.zip(&self.staging.steps) {
+            if staging.puzzle.is_some() && blocks.iter().filter(|block| block.is_task()).count() > 1 {
+                return Err(":::puzzle: it must be the only task of its step".to_owned());
             }
         }
         Ok(())
@@ -186,7 +213,7 @@ fn parse_directive(name: &str, inner: &str) -> Result<Vec<Block>, String> {
             let terminal = parse_terminal(name, first_word(rest).0)?;
             inner.lines().map(|line| Block::Type { terminal, line: line.to_owned() }).collect()
         }
-        "find" => vec![parse_find(name, rest, inner)?],
+        "find" | "act" => vec![parse_find(name, rest, inner)?],
         "edit" => vec![parse_edit(rest, inner)?],
         "test" => vec![Block::Test { expect: parse_test_task(rest)?, instruction: to_html(inner) }],
         "file" if rest.is_empty() => return Err(":::file needs a path, such as starter/consumer.py".to_owned()),

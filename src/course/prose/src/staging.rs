@@ -1,6 +1,6 @@
 //! How a lesson is presented: its actors, what each step draws, and the captions of its tasks. None of it affects how tasks are judged.
 
-use crate::{Place, Workspace, body, split_lesson};
+use crate::{ActorStart, Place, Workspace, body, split_lesson};
 use serde::{Deserialize, Serialize, de::IgnoredAny};
 
 /// The presentation settings of a lesson. They are separate because [`Block`](crate::Block) is exhaustive and cannot gain fields.
@@ -85,6 +85,9 @@ pub struct StepStaging {
     pub space: Option<Space>,
     /// The file that the step opens in the editor.
     pub edit: Option<String>,
+    /// Whether the editor of a lesson with code stays closed.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub hides_editor: bool,
     /// The text that is shown between the step's last task and its result.
     pub waiting: Option<String>,
     /// What the step relies on. It is shown when the step can no longer be completed.
@@ -93,6 +96,9 @@ pub struct StepStaging {
     /// The names of the kinds of event that play as moments.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub moments: Vec<String>,
+    /// If the step is a puzzle, the commands that it offers for its actors.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub puzzle: Option<Vec<ActorStart>>,
 }
 
 /// Further scenes. [`Show`](crate::Show) is exhaustive, so it cannot gain variants.
@@ -181,6 +187,9 @@ pub struct TaskCaption {
     pub instruction: String,
     /// Options of the command, each with a few words on its meaning.
     pub notes: Vec<(String, String)>,
+    /// Whether the learner is expected to do it in the diagram.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_in_diagram: bool,
 }
 
 impl StepStaging {
@@ -234,7 +243,8 @@ impl Staging {
                 return Err(format!("[[actor]] {name:?} has the name or the terminal of {:?}", other.name));
             }
         }
-        let mut listed = self.steps.iter().flat_map(|step| step.actors.iter().flatten());
+        let started = self.steps.iter().flat_map(|step| step.puzzle.iter().flatten()).map(|start| &start.actor);
+        let mut listed = self.steps.iter().flat_map(|step| step.actors.iter().flatten()).chain(started);
         match listed.find(|name| self.actors.iter().all(|actor| actor.name != **name)) {
             Some(name) => Err(format!(":::step lists the unknown actor {name:?}")),
             None => Ok(()),

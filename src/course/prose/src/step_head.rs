@@ -20,6 +20,7 @@ struct Keys {
     outline: Option<Place>,
     space: Option<Space>,
     edit: Option<String>,
+    editor: Option<bool>,
     waiting: Option<String>,
     premise: Option<String>,
     #[serde(default)]
@@ -58,9 +59,11 @@ pub(crate) fn parse(name: &str, text: &str, previous: StepStaging) -> Result<(St
         outline: keys.outline,
         space: keys.space,
         edit: keys.edit,
+        hides_editor: keys.editor == Some(false),
         waiting: keys.waiting,
         premise: keys.premise,
         moments: keys.moments,
+        puzzle: None,
     };
     let Keys { later, scene, goals, hides, mend_everything, .. } = keys;
     Ok((StepHead { name: name.to_owned(), later, scene, goals, hides, mend_everything }, staging))

@@ -36,14 +36,11 @@ fn command(block: &Block) -> Option<&str> {
     }
 }
 
-/// The parts of a command that a learner has to know: a kind of fault, or a Kafka tool with its subcommand, options and
-/// setting names. Other programs have no parts.
+/// The parts of a command that a learner has to know: a Kafka tool with its subcommand, options and setting names.
+/// Other programs have no parts, as nobody has to recall a command that exists only in Ottla.
 fn parts(command: &str) -> Vec<String> {
     let words: Vec<_> = command.split_whitespace().collect();
     match words[..] {
-        ["fault", ..] => {
-            vec![words.into_iter().filter(|word| !word.starts_with(char::is_numeric)).collect::<Vec<_>>().join(" ")]
-        }
         [tool, ref arguments @ ..] if tool.starts_with("kafka-") => {
             let mut parts = vec![tool.to_owned()];
             for (previous, word) in words.iter().zip(arguments) {
@@ -144,8 +141,7 @@ fn a_command_is_familiar_once_two_lessons_have_shown_all_its_parts() {
         ("kafka-topics.sh --topic b --create --config retention.ms=2", true),
         ("kafka-topics.sh --topic b --create --config segment.ms=2", false),
         ("kafka-topics.sh --topic b --delete", false),
-        ("fault link 2 3 heal", true),
-        ("fault heal", false),
+        ("fault link 1 2 heal", false),
         ("order-producer", false),
         (script, false),
     ] {

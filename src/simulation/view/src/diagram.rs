@@ -37,6 +37,9 @@ pub struct DiagramView {
     /// Filled if the lesson draws batches.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub batches: Vec<crate::batches::PartitionBatches>,
+    /// The id of each broker that has a process, with its process id.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub broker_pids: Vec<(i32, u32)>,
 }
 
 /// A program that has exited, as it was while it ran.
@@ -97,6 +100,9 @@ pub struct ActorCard {
     pub is_paused: bool,
     /// When the latest heartbeats of all the programs reached the group coordinator, in microseconds, oldest first.
     pub heartbeats_us: Vec<u64>,
+    /// The typed line that would restart it. `None` if that line ran other programs too.
+    #[serde(default)]
+    pub command: Option<String>,
 }
 
 impl From<LabView> for DiagramView {

@@ -87,13 +87,17 @@ pub struct MomentFilter {
     pub topics: Vec<String>,
     /// Their consumer groups. Empty for all.
     pub groups: Vec<String>,
+    /// The process id of a producer. Only its next record is followed, without waiting for an input.
+    pub producer: Option<u32>,
+    /// The partition of that record, such as `orders-0`, once it is known.
+    pub partition: Option<String>,
 }
 
 impl MomentFilter {
     /// A filter for the kinds with these names.
     pub fn new(kinds: &[String], topics: &[String]) -> MomentFilter {
         let kinds = kinds.iter().filter_map(|name| MomentKind::from_name(name)).collect();
-        MomentFilter { kinds, topics: topics.to_vec(), groups: Vec::new() }
+        MomentFilter { kinds, topics: topics.to_vec(), ..MomentFilter::default() }
     }
 
     /// Whether a kind is chosen.
@@ -247,4 +251,6 @@ pub struct MomentsView {
     pub messages: Vec<Message>,
     /// The servers and clients whose timers or decisions the step is about.
     pub cards: Vec<TimerCard>,
+    /// See [`MomentFilter::partition`].
+    pub partition: Option<String>,
 }

@@ -7,6 +7,7 @@
 //! It also compiles the messages of the JavaScript views, and collects the Streams samples, the Java exercises and the licence notices.
 //! `pages --binary-notices ROOT OUT` writes only the licence and notices of the `ottla` binary.
 
+mod archive;
 mod challenge_list;
 mod course;
 mod error;
@@ -17,6 +18,7 @@ mod manual;
 mod maven_project;
 mod notices;
 mod outline;
+mod own_machine;
 mod render;
 mod run_link;
 mod search;
@@ -53,6 +55,8 @@ fn main() -> ExitCode {
 
 fn write_site(root: &Path, out: &Path) -> Result<(), Error> {
     write(site(root)?, out)?;
+    let basics = archive::pack(own_machine::PROJECT_NAME, &own_machine::files(root)?)?;
+    write([(format!("{}.zip", own_machine::PROJECT_NAME), basics)], out)?;
     write([("java/project.zip".to_owned(), exercises::archive(&root.join("exercises"))?)], out)
 }
 

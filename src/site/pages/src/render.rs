@@ -54,6 +54,7 @@ pub fn pages(
     }
     let download_url = download_url.map(download_link).transpose()?;
     render("install.html".to_owned(), "install.html", context! { download_url, version => env!("CARGO_PKG_VERSION") })?;
+    render("own-machine.html".to_owned(), "own-machine.html", context! { steps => crate::own_machine::steps(root)? })?;
     render("legal/notices.html".to_owned(), "notices.html", context! { notices })?;
     let (outline, challenges) = (outline(course).to_string(), challenge_list::rows(course));
     for page in ["progress.html", "review.html", "challenges.html"] {
@@ -258,7 +259,7 @@ mod tests {
         let count = course.lessons.len() + course.lessons.iter().filter(|lesson| lesson.experiment.is_some()).count();
         assert_eq!(
             pages["sitemap.xml"].matches("<loc>https://example.org/ottla/").count(),
-            count + course.exercises.pages.len() + Manual::load(&root()).unwrap().pages.len() + 7
+            count + course.exercises.pages.len() + Manual::load(&root()).unwrap().pages.len() + 8
         );
         let canonical = "<link rel=\"canonical\" href=\"https://example.org/ottla/lesson/acks.html\">";
         assert!(pages["lesson/acks.html"].contains(canonical));

@@ -34,6 +34,9 @@ pub(super) fn charge_message(pid: Pid, orders: &[String]) -> Message {
 impl MomentFinder {
     pub(super) fn observe_consumer(&mut self, now: Now<'_>, frame: &Frame) {
         let Some((pid, broker)) = frame.client_and_broker() else { return };
+        if now.lab.activity.members().get(pid).is_some_and(|member| !self.filter.has_group(&member.group)) {
+            return;
+        }
         match (&frame.request, &frame.response) {
             // A new member's first request only asks for a member ID (KIP-394).
             (Some(RequestKind::JoinGroup(join)), _)

@@ -11,6 +11,7 @@ mod consume;
 mod controller;
 mod errors;
 mod event;
+mod follow;
 mod frame;
 mod position;
 mod produce;
@@ -138,7 +139,7 @@ impl MomentFinder {
             previous_us = moment.at_us;
             moment
         };
-        select::select(self.found).into_iter().map(view).collect()
+        select::select(follow::follow_record(self.found, &self.filter)).into_iter().map(view).collect()
     }
 
     fn observe(&mut self, lab: &Lab, trace: &Trace) {

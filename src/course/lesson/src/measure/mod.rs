@@ -2,6 +2,7 @@
 
 mod arguments;
 mod connect;
+mod failures;
 mod readings;
 mod streams;
 #[cfg(test)]

@@ -112,6 +112,9 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
         metric => text(r.facts.lab.application_number(r.args.name, metric)?),
     }),
     ("members GROUP", |r| text(r.group()?.members.len())),
+    ("returned_partitions GROUP", |r| text(r.returned_partitions())),
+    ("missed TOPIC GROUP", |r| r.missed_record()),
+    ("acknowledged_alone TOPIC", |r| text(r.acknowledged_alone())),
     ("idle_members GROUP", |r| text(r.group()?.members.iter().filter(|member| member.assigned.is_empty()).count())),
     ("assignment GROUP", |r| {
         let mut sizes: Vec<usize> = r.group()?.members.iter().map(|member| member.assigned.len()).collect();

@@ -110,7 +110,7 @@ const KILLED: u8 = 137;
 
 impl Facts<'_> {
     /// The partitions and offsets of a topic's records in the ledger, optionally only those that one group entered.
-    fn offsets_in_ledger(&self, topic: &str, group: Option<&str>) -> OrderedSet<(i32, i64)> {
+    pub(crate) fn offsets_in_ledger(&self, topic: &str, group: Option<&str>) -> OrderedSet<(i32, i64)> {
         let entries = self.lab.order_ledger().map_or(&[][..], |ledger| ledger.entries());
         let group_entries = entries.iter().filter(|entry| group.is_none_or(|group| entry.by == group));
         let records =

@@ -128,13 +128,13 @@ struct PartitionMove<'a> {
 
 impl<'a> Facts<'a> {
     /// The member events of a group.
-    pub(super) fn member_events(&self, group: &str) -> impl Iterator<Item = &'a MemberStep> {
+    pub(crate) fn member_events(&self, group: &str) -> impl Iterator<Item = &'a MemberStep> {
         let group = group.to_owned();
         self.activity.members().steps().iter().filter(move |event| event.group == group)
     }
 
     /// The ownership periods of a group's partitions.
-    pub(super) fn assignment_spans(&self, group: &str) -> Vec<&'a AssignmentSpan> {
+    pub(crate) fn assignment_spans(&self, group: &str) -> Vec<&'a AssignmentSpan> {
         self.activity.members().assignment_spans().iter().filter(|span| span.group == group).collect()
     }
 

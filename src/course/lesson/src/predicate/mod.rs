@@ -50,6 +50,7 @@ use crate::{
 };
 pub use logs::Retention;
 use ottla_lab::ActionId;
+pub(crate) use replication::OBSERVATION_DELAY_MS;
 use serde::{
     Deserialize, Deserializer,
     de::{DeserializeOwned, Error},

@@ -152,7 +152,7 @@ struct IsrDeparture {
 
 /// The maximum delay between a metadata change being committed and being recorded, in milliseconds. An idle cluster is
 /// only inspected at its next event.
-pub(super) const OBSERVATION_DELAY_MS: u64 = 600;
+pub(crate) const OBSERVATION_DELAY_MS: u64 = 600;
 /// The time after a produce request from which an empty fetch counts as waiting for the record, in milliseconds. It is
 /// longer than a healthy cluster takes to replicate.
 const MIN_WAIT_MS: u64 = 300;

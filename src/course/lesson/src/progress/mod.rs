@@ -288,6 +288,11 @@ impl Progress {
         lab.now().millis_since(last.map_or(opened, |(id, _)| id).at())
     }
 
+    /// Whether the learner has entered a line or injected a fault since the step opened.
+    pub(crate) fn has_input_in_step(&self, lab: &Lab) -> bool {
+        lab.actions_after(self.opened_at()).any(|(_, action)| !matches!(action, Action::Program(_)))
+    }
+
     /// Whether a task was completed without its own command.
     pub(crate) fn was_done_differently(&self, number: u32) -> bool {
         self.0

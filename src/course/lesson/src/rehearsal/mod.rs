@@ -204,7 +204,9 @@ impl Rehearser {
     }
 }
 
-/// Whether the open step is incomplete, and has no attempt in progress.
+/// Whether the open step is incomplete, has no attempt in progress, and is not a puzzle, whose route is the learner's own.
 fn needs_rehearsal(session: &Session) -> bool {
-    session.verdict().is_rehearsed && !matches!(session.phase(), StepPhase::Running | StepPhase::Done(_))
+    session.verdict().is_rehearsed
+        && !session.is_at_puzzle()
+        && !matches!(session.phase(), StepPhase::Running | StepPhase::Done(_))
 }

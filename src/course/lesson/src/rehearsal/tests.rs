@@ -11,7 +11,11 @@ const CREATE: &str = "[1] kafka-topics.sh --bootstrap-server localhost:9092 --cr
 
 /// A learner who has followed a lesson up to the first task that contains `text`.
 fn at_task(id: &str, text: &str) -> PageLearner<'static> {
-    let lesson = Box::leak(Box::new(LessonDefinition::by_id(id).unwrap()));
+    at_task_of(LessonDefinition::by_id(id).unwrap(), text)
+}
+
+fn at_task_of(lesson: LessonDefinition, text: &str) -> PageLearner<'static> {
+    let lesson = Box::leak(Box::new(lesson));
     let mut learner =
         PageLearner::new(Box::leak(Box::new(Tester::new(lesson, None))), open_lab(lesson).unwrap(), 1_000);
     play_until(&mut learner, text);
@@ -54,7 +58,7 @@ fn finish_step(learner: &mut PageLearner<'_>) -> Vec<Recovery> {
 
 #[test]
 fn the_recovery_goes_back_only_as_far_as_necessary() {
-    let start = at_task("acks", "two euros");
+    let start = at_task_of(crate::task::tests::with_fault_tasks(), "two euros");
     let heal = |learner: &mut PageLearner<'_>| {
         learner.input(&LabInput::HealAll);
         learner.wait_ms(1_500);

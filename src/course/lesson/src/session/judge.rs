@@ -57,7 +57,10 @@ impl Session {
             go_back_to: status.go_back_to,
         };
         (self.verdict.step, self.verdict.phase) = (status.step, phase);
-        self.verdict.recovery = phase::default_recovery(phase, symptoms);
+        self.verdict.recovery = match self.is_at_puzzle() {
+            true => phase::puzzle_recovery(phase, self.progress.has_input_in_step(lab)),
+            false => phase::default_recovery(phase, symptoms),
+        };
         self.verdict.failure = status.task.as_ref().and_then(|task| quote_failure(lab, task.mistake.as_ref()?));
         self.verdict.cause = if status.is_stuck && status.task.is_none() { self.unmet_result(&facts) } else { None };
         status

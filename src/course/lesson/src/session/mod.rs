@@ -204,6 +204,16 @@ impl Session {
         self.progress.step()
     }
 
+    /// The steps that are puzzles.
+    pub fn puzzle_steps(&self) -> impl Iterator<Item = u32> {
+        self.tasks.iter().filter(|task| task.check.is_puzzle()).map(|task| task.step)
+    }
+
+    /// Whether the open step is a puzzle.
+    pub fn is_at_puzzle(&self) -> bool {
+        self.puzzle_steps().any(|step| step == self.step())
+    }
+
     /// Opens a step, or finishes the lesson if `step` is the number of steps.
     pub fn open_step(&mut self, step: u32, lab: &Lab) {
         if self.progress.is_empty() || step != self.step() {

@@ -57,6 +57,15 @@ pub(super) fn default_recovery(phase: StepPhase, symptoms: Symptoms) -> Option<R
     }
 }
 
+/// The recovery from a puzzle's miss. A miss without an input, or a solution that fails, has its cause in an earlier step.
+pub(super) fn puzzle_recovery(phase: StepPhase, has_input: bool) -> Option<Recovery> {
+    match phase {
+        StepPhase::Refused if has_input => Some(Recovery::RestartStep),
+        StepPhase::Refused | StepPhase::Stuck => Some(Recovery::LessonCluster),
+        _ => None,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

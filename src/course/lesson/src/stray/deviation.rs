@@ -42,7 +42,7 @@ impl Deviation {
         let busy = (0..TERMINALS).filter(|terminal| running[*terminal as usize].is_some());
         Some(match rng.below(10) {
             0..3 => Deviation::Changed(pick(changed_texts(&task.text), rng)?),
-            3 if task.is_input() => return None,
+            3 if task.is_input() || task.check.is_puzzle() => return None,
             3 => Deviation::Equivalent(pick(equivalent_commands(&task.text), rng)?),
             4 => Deviation::Skipped(Box::new(learner.run().session.tasks().get(number as usize + 1)?.clone())),
             5 => Deviation::Repeated,

@@ -5,15 +5,19 @@ use super::{
     property::{Program, Role},
 };
 use crate::{
+    Predicate,
     comparison::{Comparison, Pattern, SyntaxError},
     measure::MeasurePredicate,
 };
+use ottla_prose::TaskCheck;
 
 /// How an anticipated mistake is recognized.
 #[derive(Clone, Debug)]
 pub(crate) enum Anticipated {
     /// By a property of the learner's last client, such as `acks = 0|1`.
     Property(Comparison),
+    /// By any condition. Only a puzzle's misses have one.
+    Condition(Predicate),
     /// By a measure of the cluster, such as `partitions orders = 1`.
     Measure(MeasurePredicate),
     /// By a regular expression for the typed command.
@@ -21,7 +25,10 @@ pub(crate) enum Anticipated {
 }
 
 impl Anticipated {
-    pub(super) fn parse(text: &str) -> Result<Anticipated, SyntaxError> {
+    pub(super) fn parse(text: &str, check: &TaskCheck) -> Result<Anticipated, SyntaxError> {
+        if check.is_puzzle() {
+            return Ok(Anticipated::Condition(serde_json::from_str(text)?));
+        }
         let is_property = |subject: &str| !subject.contains(' ') && Program::has_property(subject);
         if let Some(comparison) = Comparison::parse(text).ok().filter(|comparison| is_property(&comparison.subject)) {
             return Ok(Anticipated::Property(comparison));
@@ -43,6 +50,7 @@ impl Anticipated {
                 programs.filter(Program::has_role).last().is_some_and(|program| program.has_value(comparison))
             }
             Anticipated::Measure(measure) => measure.verdict(attempts.facts).is_done(),
+            Anticipated::Condition(condition) => condition.verdict(attempts.facts).is_done(),
             Anticipated::Typed(_) => false,
         }
     }

@@ -64,7 +64,7 @@ impl Effect {
             task_tools.retain(|tool| !is_shell_utility(tool));
         }
         let is_given = state.is_some() || client.is_some() || information.is_some();
-        let patterns = check.mistakes.iter().map(|(typed, _)| Anticipated::parse(typed));
+        let patterns = check.mistakes.iter().map(|(typed, _)| Anticipated::parse(typed, check));
         let mut known_mistakes = patterns.collect::<Result<Vec<_>, _>>()?;
         known_mistakes.retain(|pattern| !pattern.is_typed_in(command));
         Ok(is_given.then_some(Effect { state, client, information, task_tools, known_mistakes }))

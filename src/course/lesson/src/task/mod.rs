@@ -17,6 +17,7 @@ mod inspection;
 mod processed;
 mod program;
 mod property;
+mod puzzle;
 mod requirement;
 mod script;
 mod service;
@@ -292,7 +293,11 @@ pub(crate) fn validate(check: &TaskCheck) -> Result<(), SyntaxError> {
 }
 
 fn mistakes(check: &TaskCheck) -> Result<Vec<(Anticipated, String)>, SyntaxError> {
-    check.mistakes.iter().map(|(typed, explanation)| Ok((Anticipated::parse(typed)?, explanation.clone()))).collect()
+    check
+        .mistakes
+        .iter()
+        .map(|(typed, explanation)| Ok((Anticipated::parse(typed, check)?, explanation.clone())))
+        .collect()
 }
 
 /// The `:::check` block after the first of `blocks`. It applies to all lines of a `:::type` block.

@@ -49,6 +49,11 @@ fn without_effects(id: &str, outcome: Option<Outcome>) -> LessonDefinition {
     lesson
 }
 
+/// A lesson on acks whose tasks dictate each fault.
+pub(crate) fn with_fault_tasks() -> LessonDefinition {
+    LessonDefinition::parse(include_str!("fault-tasks.md")).unwrap()
+}
+
 fn lesson(id: &str) -> LessonDefinition {
     LessonDefinition::by_id(id).unwrap()
 }
@@ -154,7 +159,7 @@ fn a_dead_bootstrap_server_is_named() {
 
 #[test]
 fn a_fault_counts_from_the_menu_too_but_not_on_another_broker() {
-    let lesson = lesson("acks");
+    let lesson = with_fault_tasks();
     let mut learner = at_task(&lesson, "fault kill 1");
     assert_eq!(
         difference(&mut learner.clone(), 2, "fault kill 2"),
@@ -453,7 +458,7 @@ fn a_window_that_only_dropped_a_record_has_no_result() {
 
 #[test]
 fn after_some_of_the_faults_the_feedback_names_the_missing_one() {
-    let lesson = lesson("acks");
+    let lesson = with_fault_tasks();
     let mut learner = at_task(&lesson, "fault link");
     assert_eq!(
         difference(&mut learner, 2, "fault link 1 2 cut"),
@@ -529,7 +534,7 @@ fn a_task_avoids_the_terminal_of_a_program_that_the_lesson_needs() {
 
 #[test]
 fn a_task_for_all_records_refuses_a_limit_that_leaves_some_out() {
-    let lesson = lesson("acks");
+    let lesson = with_fault_tasks();
     let learner = at_task(&lesson, "--topic payments --from-beginning");
     let consume = |limit: u32| {
         let mut learner = learner.clone();
@@ -571,7 +576,7 @@ fn healing_the_wrong_link_is_refused_at_once() {
 
 #[test]
 fn a_wrong_link_is_named_in_the_direction_that_was_typed() {
-    let lesson = lesson("acks");
+    let lesson = with_fault_tasks();
     let text = difference(&mut at_task(&lesson, "fault kill 1"), 2, "fault link 2 3 cut");
     assert!(text.starts_with("You caused a cut link from node 2 to node 3,"), "{text}");
 }

@@ -25,6 +25,7 @@ impl Task {
         let has_input = actions.clone().any(|(_, action)| matches!(action, Action::Line(_)))
             || lab.entries().last().is_some_and(|last| last.at > attempts.since);
         self.code().is_none()
+            && !self.check.is_puzzle()
             && has_input
             && !self.may_be_partly_done(attempts)
             && actions.clone().any(|(id, action)| has_lasting_effect(lab, id, action))

@@ -15,6 +15,9 @@ const MAX_SHOWN_CHARS: usize = 300;
 
 impl Task {
     pub(crate) fn judge(&self, attempts: Attempts<'_>) -> Judgement {
+        if self.check.is_puzzle() {
+            return self.judge_puzzle(attempts);
+        }
         let attempts = match attempts.has_reached_goals && self.starts_producer() {
             true => Attempts { opened: attempts.after, ..attempts },
             false => attempts,

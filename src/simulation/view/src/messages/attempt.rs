@@ -13,6 +13,8 @@ pub enum AttemptRequest {
     UndoAttempts,
     /// Opens the step in a new branch, in which the earlier steps were done with the lesson's own commands.
     UseLessonCluster,
+    /// Opens the lesson's first puzzle in the same way.
+    OpenPuzzle,
 }
 
 /// An update about the attempts at the open step.

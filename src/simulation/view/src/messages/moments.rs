@@ -25,4 +25,7 @@ pub enum MomentRequest {
     ReplayMoments,
     /// Goes past the last moment, and lets time run as usual.
     SkipMoments,
+    /// Holds time while the learner chooses an action in the diagram, or lets it go on. An input during a hold gets its own
+    /// moments.
+    HoldMoment(bool),
 }

@@ -9,11 +9,7 @@ use crate::{
 use listing::Line;
 use pulldown_cmark::{Options, Parser};
 use serde::{Deserialize, Serialize};
-use std::{
-    io::{self, Write as _},
-    path::Path,
-};
-use zip::{DateTime, ZipWriter, write::SimpleFileOptions};
+use std::path::Path;
 
 /// The folder that the download unpacks into.
 const PROJECT_NAME: &str = "ottla-java";
@@ -79,20 +75,7 @@ impl Chapter {
 
 /// The Maven project as a ZIP archive.
 pub fn archive(folder: &Path) -> Result<Vec<u8>, Error> {
-    let path = folder.join("project");
-    pack(&maven_project::files(&path)?).map_err(|source| Error::Io { path, source })
-}
-
-/// Writes the files into a ZIP archive, with a fixed date so that the build is reproducible.
-fn pack(files: &crate::Files) -> io::Result<Vec<u8>> {
-    let mut archive = ZipWriter::new(io::Cursor::new(Vec::new()));
-    let options = SimpleFileOptions::default().last_modified_time(DateTime::default());
-    for (path, text) in files {
-        let mode = if text.starts_with("#!") { 0o755 } else { 0o644 };
-        archive.start_file(format!("{PROJECT_NAME}/{path}"), options.unix_permissions(mode))?;
-        archive.write_all(text.as_bytes())?;
-    }
-    Ok(archive.finish()?.into_inner())
+    crate::archive::pack(PROJECT_NAME, &maven_project::files(&folder.join("project"))?)
 }
 
 fn parts(page: &Path, body: &str) -> Result<Vec<Part>, Error> {

@@ -1,6 +1,6 @@
 //! The entries of the fault menus on brokers and controllers. Actions that would have no effect are shown but disabled.
 
-use ottla_view::{HostFaults, LinkAction, LinkRow, NodeAction, NodeState};
+use ottla_view::{HostFaults, LAPTOP, LinkAction, LinkRow, NodeAction, NodeState};
 
 /// The latency that a slow disk adds, in milliseconds.
 pub const SLOW_DISK_MS: u64 = 200;
@@ -42,6 +42,11 @@ pub fn clock_faults(faults: HostFaults) -> [(NodeAction, bool); 4] {
         let is_active = faults.clock_skew_ms == skew;
         (NodeAction::SkewClock(if is_active { 0 } else { skew }), is_active)
     })
+}
+
+/// The id by which links refer to the laptop, the clients' host: 0, or `LAPTOP` if a node has id 0, as is common in Compose files.
+pub fn laptop_end(nodes: &[i32]) -> i32 {
+    if nodes.contains(&0) { LAPTOP } else { 0 }
 }
 
 /// The combined state of both directions of a link.

@@ -9,6 +9,8 @@ pub enum Route {
     Lesson(String),
     /// A challenge's id, and its variant number as it appears in the URL. The number has not been validated.
     Variant(String, String),
+    /// The puzzle of the lesson with this id.
+    Puzzle(String),
     /// The lab without a lesson.
     Sandbox,
     /// A tool's manual page, shown over the current lab.
@@ -29,6 +31,7 @@ impl Route {
                 Some((id, variant)) if is_id(id) && ottla_prose::is_challenge(id) => {
                     Self::Variant(id.to_owned(), variant.to_owned())
                 }
+                Some((id, "puzzle")) if is_id(id) => Self::Puzzle(id.to_owned()),
                 _ => Self::Start,
             },
             Some(("tool", name)) if is_id(name) => Self::Tool(name.to_owned()),
@@ -47,6 +50,11 @@ impl Route {
     /// The fragment for a variant of a challenge.
     pub fn variant(id: &str, number: u32) -> String {
         format!("#/lesson/{id}/{number}")
+    }
+
+    /// The fragment for a lesson's puzzle.
+    pub fn puzzle(id: &str) -> String {
+        format!("#/lesson/{id}/puzzle")
     }
 
     /// The fragment for a shared run.
@@ -77,6 +85,7 @@ mod tests {
             ("#/lesson/a/b", Route::Start),
             ("#/lesson/<b>", Route::Start),
             ("#/lesson/challenge-a/7/", Route::Variant("challenge-a".into(), "7".into())),
+            ("#/lesson/acks/puzzle/", Route::Puzzle("acks".into())),
             ("#/sandbox", Route::Sandbox),
             ("#/sandbox/", Route::Sandbox),
             ("#/console", Route::Console),

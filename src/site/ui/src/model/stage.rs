@@ -108,9 +108,10 @@ pub fn replica_status(row: &PartitionRow, id: i32, state: NodeState, lag: i64) -
 }
 
 /// The last stable offset if the replica has one (with `true`), or else the high watermark if it is below the log end
-/// offset (with `false`).
+/// offset (with `false`). A stopped broker has only an older checkpoint of them.
 pub fn read_limit(strip: &ReplicaStrip) -> Option<(i64, bool)> {
     match strip.last_stable_offset {
+        _ if strip.at_rest => None,
         Some(offset) => Some((offset, true)),
         None => (strip.high_watermark < strip.log_end_offset).then_some((strip.high_watermark, false)),
     }

@@ -6,6 +6,7 @@ use super::{
     layout::{Pane, Separator},
     notices::PageNotice,
     prediction::PredictionAction,
+    selection::{Operation, Selection},
     settings::Theme,
     timeline::TimelineAction,
     what_if::WhatIfAction,
@@ -97,6 +98,10 @@ pub enum Action {
     ToggleDetailedView,
     /// Opens or closes the details panel.
     Inspect(Option<Inspected>),
+    /// Opens or closes the menu of a broker, client or link.
+    Select(Option<Selection>),
+    /// Does what was chosen in that menu.
+    Operate(Operation),
     /// Reports that a problem that could get a "Why?" button has appeared on the page or left it.
     WhyOffer(super::why_offers::OfferAction),
     /// Expands or collapses one partition in a large topic.

@@ -7,6 +7,7 @@ use super::{
     is_shell_command,
     layout::Pane,
     notices::PageNotice,
+    puzzle::PuzzleRoute,
     typing::lab,
     variant::PendingLab,
     xray::{OpenXray, Script},
@@ -37,6 +38,7 @@ impl State {
         effects.extend(self.submit_before(&action));
         self.note_input(&action);
         self.note_moment_request(&action);
+        self.mark_modified(&action);
         effects.extend(self.reduce(action));
         effects.extend(self.continue_start(&effects));
         effects.extend(self.branch_on_input(&effects));
@@ -46,11 +48,12 @@ impl State {
         self.update_marks();
         effects.extend(self.update_step_state());
         effects.extend(self.watch_moments());
+        effects.extend(self.hold_while_selecting());
+        effects.extend(self.follow_puzzle_route());
         effects
     }
 
     fn reduce(&mut self, action: Action) -> Vec<Effect> {
-        self.mark_modified(&action);
         match action {
             Action::Host(event) => self.host_event(event),
             Action::Update(update) => self.worker_update(*update),
@@ -98,7 +101,8 @@ impl State {
             Action::Start(action) => self.start_action(action),
             Action::Files(action) => self.file_action(action),
             Action::Dialog(dialog) => self.set_dialog(dialog),
-            Action::Inspect(_) | Action::OpenLane(_) => self.toggle_details(action),
+            Action::Inspect(_) | Action::OpenLane(_) | Action::Select(_) => self.diagram_action(action),
+            Action::Operate(_) => self.diagram_action(action),
             Action::Xray(_) | Action::OpenExchange(_) | Action::Script(_) => self.inspect_action(&action),
             Action::Theme(_) | Action::EnableShortcuts(_) | Action::Dismiss(_) => self.settings_action(&action),
             Action::TakeOver
@@ -385,15 +389,17 @@ impl State {
         }
     }
 
-    /// Opens or closes the details panel or an expanded partition.
-    fn toggle_details(&mut self, action: Action) -> Vec<Effect> {
+    /// Handles a click in the diagram, or in what it has opened.
+    fn diagram_action(&mut self, action: Action) -> Vec<Effect> {
         match action {
             Action::Inspect(subject) => {
                 let closes = subject.is_none() && self.inspected.is_some();
                 let request = self.request_explanation(subject.as_ref());
-                self.inspected = subject;
+                (self.inspected, self.selection) = (subject, None);
                 return closes.then_some(Effect::Focus(DIAGRAM_ID)).into_iter().chain(request).collect();
             }
+            Action::Select(selection) => return self.select(selection),
+            Action::Operate(operation) => return self.operate(operation),
             Action::OpenLane(lane) => {
                 self.open_lane.clone_from(&lane);
                 return vec![engine(InspectRequest::Look(lane.into_iter().collect()))];
@@ -516,6 +522,7 @@ impl State {
         }
         (self.dialog, self.awaits_manual) = (None, false);
         self.console.forget_choice();
+        self.puzzle_route = if matches!(route, Route::Puzzle(_)) { PuzzleRoute::Wanted } else { PuzzleRoute::None };
         let (lesson, unknown) = course::resolve_route(route, self.progress.last.as_deref());
         if let Some(id) = unknown {
             self.notices.show(PageNotice::UnknownLesson(id));

@@ -78,6 +78,8 @@ pub struct ClusterSnapshot {
     pub removed: Shared<Vec<(String, ottla_view::RecordCell)>>,
     /// The open and stored batches, if the lesson draws them.
     pub batches: Shared<Vec<ottla_view::batches::PartitionBatches>>,
+    /// The id of each broker that has a process, with its process id.
+    pub broker_pids: Shared<Vec<(i32, u32)>>,
     /// Key colours and consumer letters.
     pub marks: Shared<Marks>,
 }
@@ -94,6 +96,7 @@ impl ClusterSnapshot {
         self.moments.update(diagram.moments);
         self.removed.update(diagram.removed);
         self.batches.update(diagram.batches);
+        self.broker_pids.update(diagram.broker_pids);
         let view = diagram.lab;
         self.now_us = view.now_us;
         self.wall_ms = view.wall_ms;

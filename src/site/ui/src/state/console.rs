@@ -86,7 +86,9 @@ impl State {
             View::Dashboard
         } else if self.scene().is_some_and(|scene| scene.show == Show::Console) {
             View::Console
-        } else if self.code_files().is_empty() && self.challenge.files.permanent == 0 {
+        } else if (self.code_files().is_empty() && self.challenge.files.permanent == 0)
+            || self.staging.steps.get(self.step()).is_some_and(|step| step.hides_editor)
+        {
             View::Cluster
         } else {
             View::Code

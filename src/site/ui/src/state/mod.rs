@@ -21,11 +21,13 @@ mod outdated;
 mod pacing;
 pub mod prediction;
 pub mod progress;
+mod puzzle;
 pub mod results;
 mod resume;
 #[cfg(test)]
 pub mod sample;
 mod scope;
+pub mod selection;
 pub mod settings;
 pub mod share;
 pub mod space;
@@ -102,6 +104,9 @@ pub struct Clock {
     /// Whether time is briefly slowed down to show an event.
     pub is_slowed: bool,
 }
+
+/// The normal playback speed. Speeds are in thousandths of real time.
+pub const REAL_TIME: u32 = 1000;
 
 impl Clock {
     /// Whether time is advancing.
@@ -190,6 +195,9 @@ pub struct State {
     /// The state of the open step that the engine does not track, such as the selected answer.
     pub step_state: open_step::StepState,
     moments: moments::MomentsState,
+    puzzle_route: puzzle::PuzzleRoute,
+    /// What is selected in the diagram.
+    pub selection: Option<selection::Selection>,
     attempts: attempts::Attempts,
     /// Whether all steps are shown for reading.
     pub all_steps: bool,
@@ -295,6 +303,8 @@ impl State {
             staging: Shared::default(),
             step_state: open_step::StepState::default(),
             moments: moments::MomentsState::default(),
+            puzzle_route: puzzle::PuzzleRoute::None,
+            selection: None,
             attempts: attempts::Attempts::default(),
             all_steps: false,
             is_experimenting: false,
@@ -391,6 +401,8 @@ pub enum Effect {
     SetFragment(String),
     /// Puts a variant number into the URL fragment, if the fragment names the challenge with this id.
     SetVariantFragment(String, u32),
+    /// Replaces the URL fragment of a puzzle with that of its lesson.
+    LeavePuzzleFragment,
     /// Sets this attribute of the root element to an acknowledgement's number, after rendering.
     Acknowledge(&'static str, u32),
     /// Focuses the element with this id.

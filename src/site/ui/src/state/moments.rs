@@ -1,8 +1,11 @@
 //! Tells the engine which events the open step plays as moments. The engine paces them, and each view says which one it shows.
 
-use super::{Effect, State, action::Action, apply::engine};
-use crate::protocol::{MomentRequest, WorkerRequest};
+use super::{Effect, REAL_TIME, State, action::Action, apply::engine};
+use crate::protocol::{HistoryRequest, MomentRequest, WorkerRequest};
 use ottla_view::moments::{MomentFilter, MomentsView};
+
+/// The kinds of event on the way of a record that is followed in the sandbox.
+pub(super) const FOLLOWED_KINDS: [&str; 3] = ["produce", "replication", "fetch"];
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct MomentsState {
@@ -10,12 +13,45 @@ pub(super) struct MomentsState {
     watched_step: Option<usize>,
     /// Whether a rewind is to one of the moments. It is set with the request, so that the history's bar does not flash.
     is_browsing: bool,
+    /// Whether the engine was asked to hold time.
+    is_held: bool,
+    is_following: bool,
 }
 
 impl State {
     /// Whether the step that is shown plays events as moments.
     pub fn has_moments(&self) -> bool {
-        self.moments.watched_step == Some(self.step())
+        self.moments.watched_step == Some(self.step()) || self.is_following()
+    }
+
+    /// Whether the sandbox is following a record.
+    pub fn is_following(&self) -> bool {
+        self.moments.is_following
+    }
+
+    /// Follows the next record of a producer, and gives it one if it is waiting for a line. `None` stops following.
+    pub(super) fn follow_producer(&mut self, pid: Option<u32>) -> Vec<Effect> {
+        let mut filter = MomentFilter::default();
+        let mut effects = self.end_slowdown();
+        effects.extend(self.timeline.rewind.map(|_| engine(HistoryRequest::Now)));
+        if pid.is_some() {
+            filter = MomentFilter::new(&FOLLOWED_KINDS.map(str::to_owned), &[]);
+            filter.producer = pid;
+            effects.extend([engine(self.set_speed(REAL_TIME)), engine(self.play(true))]);
+        }
+        self.moments.is_following = pid.is_some();
+        effects.push(engine(MomentRequest::WatchMoments { filter, is_manual: true }));
+        if let Some(line) = pid.and_then(|pid| self.send_record(pid)).filter(|_| self.timeline.rewind.is_none()) {
+            effects.extend(self.operate(line));
+        }
+        effects
+    }
+
+    /// The request that follows a change of the selection.
+    pub(super) fn hold_while_selecting(&mut self) -> Option<Effect> {
+        let is_held = self.selection.is_some();
+        let was_held = std::mem::replace(&mut self.moments.is_held, is_held);
+        (is_held != was_held).then(|| engine(MomentRequest::HoldMoment(is_held)))
     }
 
     /// The moments of the step that is shown.
@@ -61,7 +97,7 @@ impl State {
         let scene = self.steps.scene(self.step()).cloned().unwrap_or_default();
         let mut filter = MomentFilter::new(kinds, &scene.topics);
         filter.groups = scene.groups;
-        let is_manual = cfg!(target_arch = "wasm32") && crate::dom::reduced_motion();
+        let is_manual = self.is_at_puzzle() || (cfg!(target_arch = "wasm32") && crate::dom::reduced_motion());
         // The end of a slowdown changes the speed, which would end the pacing.
         let mut effects = self.end_slowdown();
         effects.push(engine(MomentRequest::WatchMoments { filter, is_manual }));

@@ -3,12 +3,11 @@
 //! The timeline hides events that would answer an open question, and faults injected by a lesson's setup. Time slows
 //! down only while it runs at normal speed.
 
-use super::{Effect, State, apply::engine};
+use super::{Effect, REAL_TIME, State, apply::engine};
 use crate::{model::relevance::is_relevant, protocol::ClockRequest, shared::Shared};
 use ottla_view::{EventKind, EventLine};
 
-/// The normal and the slow-motion speed, in thousandths of real time.
-const REAL_TIME: u32 = 1000;
+/// The slow-motion speed, in thousandths of real time.
 const SLOW_MOTION: u32 = 250;
 /// The duration of a slowdown, in microseconds of virtual time.
 const SLOWDOWN_US: u64 = 750_000;

@@ -3,13 +3,13 @@
 //! State has one of three lifetimes: the page, the lab (until another lesson, a reset or a link opens), or the run
 //! (until a branch, a step restart or a switch to another branch).
 
-use super::{Dialog, State, notices::Scope};
+use super::{Dialog, State, notices::Scope, puzzle::PuzzleRoute};
 use crate::shared::Shared;
 
 impl State {
     /// Resets the state of the open run, before another run replaces it.
     pub(super) fn clear_run_state(&mut self) {
-        self.inspected = None;
+        (self.inspected, self.selection) = (None, None);
         self.console.run_replaced();
         (self.xray, self.script, self.link_draft) = Default::default();
         self.dialog.take_if(|dialog| matches!(dialog, Dialog::Xray | Dialog::Script | Dialog::Share));
@@ -32,6 +32,9 @@ impl State {
         (self.open_lane, self.test_run) = (None, None);
         self.close_files();
         (self.timeline, self.what_if, self.moments) = Default::default();
+        if self.puzzle_route == PuzzleRoute::Requested {
+            self.puzzle_route = PuzzleRoute::Wanted;
+        }
         // Colours and letters are assigned to the keys and programs of one lab.
         self.snapshot.marks = Shared::default();
     }

@@ -156,12 +156,16 @@ impl State {
         self.starts.requested.or(started).filter(|_| self.is_own_sandbox())
     }
 
-    pub(super) fn is_own_sandbox(&self) -> bool {
+    /// Whether the lab has no lesson, and is not a shared run.
+    pub fn is_own_sandbox(&self) -> bool {
         self.lesson.is_none() && !self.is_shared_run() && !self.shared_run.is_loading() && !self.shared_run.is_requested
     }
 
-    /// The started setup's own scene. The default scene returns once there is another topic to show.
+    /// The scene of a followed record, or the started setup's own. The default scene returns once there is another topic to show.
     pub(super) fn start_scene(&self) -> Option<&'static Scene> {
+        if self.moments().is_some_and(|moments| moments.partition.is_some()) {
+            return Some(&REPLICAS);
+        }
         let has_one_topic = self.snapshot.topics.iter().filter(|topic| !topic.internal).count() == 1;
         (self.active_starting_point()?.id == REPLICATION && has_one_topic).then(|| &*REPLICAS)
     }

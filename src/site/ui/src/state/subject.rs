@@ -28,6 +28,9 @@ impl State {
             last
         });
         let mut step_staging = self.staging.steps.get(self.step()).cloned().or(last).unwrap_or_default();
+        if self.is_following() {
+            step_staging.moments = super::moments::FOLLOWED_KINDS.map(str::to_owned).to_vec();
+        }
         // Remove the goal's dashed outline once the step is done, unless it is a topic that still does not exist.
         let is_done = self.open_step().is_some_and(|step| step.is_done(self.step_progress()));
         let is_missing = |name: &str| self.snapshot.topics.iter().all(|topic| topic.name != name);

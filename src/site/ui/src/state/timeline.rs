@@ -279,7 +279,8 @@ impl State {
         self.temporary_progress.branch(&mut self.progress, self.lesson.as_deref());
         self.rebase_event_times(now_us);
         self.dismiss_shared_message();
-        if self.temporary_progress.shared_run.is_none() {
+        // In a puzzle, acting at an earlier moment is simply another try.
+        if self.temporary_progress.shared_run.is_none() && !self.is_at_puzzle() {
             self.announce_fork(Notice::Branched);
         }
         let mut effects = self.resend_answers();

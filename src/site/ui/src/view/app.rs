@@ -67,7 +67,7 @@ impl Component for App {
         let route = Route::parse(&dom::hash());
         let (lesson, unknown) = course::resolve_route(&route, saved.progress.last.as_deref());
         let mut state = State::new(lesson.clone(), saved);
-        if matches!(route, Route::Lesson(_) | Route::Variant(..)) && unknown.is_none() {
+        if matches!(route, Route::Lesson(_) | Route::Puzzle(_) | Route::Variant(..)) && unknown.is_none() {
             state.progress.make_mut().last.clone_from(&lesson);
         }
         if route == Route::Sandbox {
@@ -83,7 +83,7 @@ impl Component for App {
         if let Some(id) = unknown {
             state.apply(Action::Route(Route::Lesson(id)));
         }
-        if matches!(route, Route::Tool(_) | Route::Run(_) | Route::Console | Route::Variant(..)) {
+        if matches!(route, Route::Tool(_) | Route::Run(_) | Route::Console | Route::Variant(..) | Route::Puzzle(_)) {
             for effect in state.apply(Action::Route(route)) {
                 match effect {
                     Effect::Host(request) => cx.props().host.emit(request),
@@ -257,6 +257,11 @@ impl App {
             Effect::SetVariantFragment(lesson, number) => {
                 if matches!(Route::parse(&dom::hash()), Route::Lesson(id) | Route::Variant(id, _) if id == lesson) {
                     dom::replace_hash(&Route::variant(&lesson, number));
+                }
+            }
+            Effect::LeavePuzzleFragment => {
+                if let Route::Puzzle(id) = Route::parse(&dom::hash()) {
+                    dom::replace_hash(&Route::hash(Some(&id)));
                 }
             }
             Effect::Acknowledge(attribute, id) => self.acknowledgements.push((attribute, id)),

@@ -2,8 +2,8 @@
 
 use super::{Engine, FORCE_UPDATE_US};
 use crate::messages::msg;
-use ottla_lab::Lab;
-use ottla_lesson::{Moment, ReferenceRun, complete_recovery};
+use ottla_lab::{ActionId, Lab};
+use ottla_lesson::{Moment, ReferenceRun, Session, complete_recovery};
 use ottla_view::messages::{AttemptUpdate, Leftovers, LessonUpdate, Recovery, StepVerdict, WorkerUpdate};
 
 impl Engine {
@@ -41,6 +41,10 @@ impl Engine {
 
     /// Goes back to the moment at which the open task opened. The earlier tasks of its step stay done.
     pub(super) fn undo_attempts(&mut self) -> Vec<WorkerUpdate> {
+        // A puzzle's solution is proven only on the lesson's cluster.
+        if self.session.as_ref().is_some_and(Session::is_at_puzzle) {
+            return self.use_lesson_cluster(None).into_iter().chain([AttemptUpdate::AttemptsUndone.into()]).collect();
+        }
         let is_offered =
             self.leftovers() == Leftovers::Undoable || self.step_verdict().recovery == Some(Recovery::Undo);
         let moment = self.session.as_ref().filter(|_| is_offered).map(Moment::before_attempts);
@@ -60,11 +64,24 @@ impl Engine {
         is_undone.then(|| self.recovered(Recovery::Undo, discarded))
     }
 
-    /// Opens the step in a run of the lesson's own commands.
-    pub(super) fn use_lesson_cluster(&mut self) -> Vec<WorkerUpdate> {
+    pub(super) fn open_puzzle(&mut self) -> Vec<WorkerUpdate> {
+        let Some(step) = self.session.as_ref().and_then(|session| session.puzzle_steps().next()) else {
+            return Vec::new();
+        };
+        let is_untouched = self.newest().actions_after(ActionId::default()).next().is_none();
+        let mut updates = self.use_lesson_cluster(Some(step));
+        // Someone who has only just arrived has lost nothing, and needs no report.
+        if is_untouched && self.session.as_ref().is_some_and(Session::is_at_puzzle) {
+            updates.retain(|update| !matches!(update, WorkerUpdate::Attempt(AttemptUpdate::Recovered(_))));
+        }
+        updates
+    }
+
+    /// Opens `step`, or the open step, in a run of the lesson's own commands.
+    pub(super) fn use_lesson_cluster(&mut self, step: Option<u32>) -> Vec<WorkerUpdate> {
         let session = self.session.as_ref().filter(|session| session.verdict().is_rehearsed && !self.is_outdated());
         let Some(session) = session else { return Vec::new() };
-        let reference = ReferenceRun::play(session.definition(), session.step());
+        let reference = ReferenceRun::play(session.definition(), step.unwrap_or(session.step()));
         self.write_drafts();
         let discarded = self.newest().clone();
         if reference.is_ok_and(|reference| self.open_reference_run(reference)) {

@@ -39,7 +39,8 @@ impl Engine {
             WorkerRequest::Lesson(_) if self.is_outdated() => Vec::new(),
             WorkerRequest::Lesson(request) => self.handle_lesson(request),
             WorkerRequest::Attempt(AttemptRequest::UndoAttempts) => self.undo_attempts(),
-            WorkerRequest::Attempt(AttemptRequest::UseLessonCluster) => self.use_lesson_cluster(),
+            WorkerRequest::Attempt(AttemptRequest::UseLessonCluster) => self.use_lesson_cluster(None),
+            WorkerRequest::Attempt(AttemptRequest::OpenPuzzle) => self.open_puzzle(),
             WorkerRequest::History(request) => self.handle_history(request),
             WorkerRequest::Inspect(request) => self.handle_inspect(request),
             WorkerRequest::Why(WhyRequest::CheckCauses(symptoms)) => {

@@ -103,6 +103,8 @@ impl Engine {
     pub(super) fn diagram(&self, lab: &Lab, session: Option<&Session>) -> DiagramView {
         let mut view = lab.diagram(&self.watched_partitions);
         view.actors = session.filter(|_| !self.is_outdated()).map(|session| session.actors(lab)).unwrap_or_default();
+        let with_pid = |id: i32| Some((id, lab.cluster().pid(lab.world(), id)?.0));
+        view.broker_pids = view.lab.brokers.iter().filter_map(|broker| with_pid(broker.id)).collect();
         for topic in &view.lab.topics {
             if !topic.internal && session.is_some_and(|session| session.definition().draws_batches_of(&topic.name)) {
                 view.batches.push(lab.batches(&topic.name, 0));

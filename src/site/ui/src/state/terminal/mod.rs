@@ -253,7 +253,7 @@ pub fn find_free_terminal(all: &[Shared<Terminal>], from: usize) -> Option<usize
 }
 
 /// The maximum number of terminals that the user can open.
-const MAX_TERMINALS: usize = 8;
+pub(super) const MAX_TERMINALS: usize = 8;
 /// The maximum number of terminals that can be shown. A run of a challenge's check can add two to the user's.
 const MAX_SHOWN_TERMINALS: usize = MAX_TERMINALS + 2;
 /// The maximum number of dropped lines that are reported.

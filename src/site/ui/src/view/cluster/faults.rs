@@ -4,7 +4,9 @@
 
 use crate::{
     messages::msg,
-    model::faults::{LOSSY_PERCENT, LinkState, SLOW_LINK_MS, both_ways, clock_faults, disk_faults, process_actions},
+    model::faults::{
+        LOSSY_PERCENT, LinkState, SLOW_LINK_MS, both_ways, clock_faults, disk_faults, laptop_end, process_actions,
+    },
     shared::Shared,
     state::{DIAGRAM_ID, action::Action},
     text::{self, faults as strings},
@@ -12,11 +14,6 @@ use crate::{
 };
 use ottla_view::{HostFaults, LAPTOP, LabInput, LinkAction, LinkRow, NodeAction, NodeState};
 use yew::prelude::*;
-
-/// The id by which links refer to the laptop, the clients' host: 0, or `LAPTOP` if a node has id 0, as is common in Compose files.
-fn laptop_end(nodes: &[i32]) -> i32 {
-    if nodes.contains(&0) { LAPTOP } else { 0 }
-}
 
 /// The properties of the fault menu.
 #[derive(Properties, PartialEq)]

@@ -29,7 +29,7 @@ use crate::model::order::distinct;
 use crate::{
     model::density::{Density, visible_replicas},
     shared::Shared,
-    state::{Clock, Inspected, State, cluster::ClusterSnapshot},
+    state::{Clock, Inspected, REAL_TIME, State, cluster::ClusterSnapshot},
     text::cluster as strings,
 };
 use ottla_prose::{Place, Scene, Staging, StepStaging};
@@ -72,6 +72,8 @@ pub struct ClusterViewProps {
     pub step_staging: StepStaging,
     /// The lesson's actors.
     pub staging: Shared<Staging>,
+    /// The list of brokers beside the diagram.
+    pub brokers: Option<Html>,
 }
 
 /// The cluster pane's properties for this state.
@@ -96,6 +98,7 @@ pub fn view_props(state: &State) -> ClusterViewProps {
         is_concealed: state.is_concealed,
         step_staging: state.step_staging(),
         staging: state.staging.clone(),
+        brokers: None,
     }
 }
 
@@ -104,9 +107,6 @@ fn cause_places(state: &State) -> Vec<Place> {
     let Some(Inspected::Why(_, Some(answer))) = &state.inspected else { return Vec::new() };
     answer.causes.iter().filter_map(|cause| Place::parse(cause.place.as_ref()?).ok()).collect()
 }
-
-/// The normal playback speed. Speeds are in thousandths of real time.
-const REAL_TIME: u32 = 1000;
 
 /// The diagram with its details panel, or the detailed view, or the tables.
 #[component]
@@ -118,6 +118,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     let is_at_moment = props.snapshot.moments.iter().any(|moments| moments.current.is_some());
     html! {
         <div class="stage-and-details">
+            { props.brokers.clone().unwrap_or_default() }
             <Stage snapshot={props.snapshot.clone()} events={props.events.clone()} scene={props.scene.clone()} hidden={props.hidden.clone()} mentioned={props.mentioned.clone()} offers_heal_all={props.offers_heal_all} open_lane={props.open_lane.clone()}
                 is_concealed={props.is_concealed} hides_solution={props.hides_solution} step_staging={props.step_staging.clone()}
                 staging={props.staging.clone()} animates={!is_at_moment && props.clock.is_running() && props.clock.speed <= REAL_TIME} />

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::{
     dom::{self, resize::SizeObserver},
-    model::decimal::round,
+    model::{decimal::round, wire::Area},
 };
 use web_sys::Element;
 use yew::prelude::*;
@@ -35,7 +35,7 @@ pub fn Dropdown(props: &DropdownProps) -> Html {
     let onfocusout = use_dismissal(&open, &container);
     use_effect_with((*open, button.clone(), list.clone()), |(_, button, list)| {
         let (element, button, list) = (list.cast::<Element>(), button.clone(), list.clone());
-        let position = move || _ = position_list(&button, &list);
+        let position = move || _ = button.cast().and_then(|button| position_list(viewport_area(&button), &list));
         position();
         // The list can grow while it is open, such as when the cluster starts.
         let observer = element.and_then(|element| SizeObserver::new(&element, position));
@@ -68,13 +68,19 @@ pub fn Dropdown(props: &DropdownProps) -> Html {
     }
 }
 
+/// An element's box in the viewport.
+pub fn viewport_area(element: &Element) -> Area {
+    let area = element.get_bounding_client_rect();
+    Area { left: area.left(), top: area.top(), right: area.right(), bottom: area.bottom() }
+}
+
 /// Positions the list below its button, or above it if it does not fit there, and keeps it inside the viewport.
-fn position_list(button: &NodeRef, list: &NodeRef) -> Option<()> {
-    let (button, list) = (button.cast::<Element>()?.get_bounding_client_rect(), list.cast::<web_sys::HtmlElement>()?);
+pub(super) fn position_list(button: Area, list: &NodeRef) -> Option<()> {
+    let list = list.cast::<web_sys::HtmlElement>()?;
     let (root, size) = (dom::document()?.document_element()?, list.get_bounding_client_rect());
-    let left = button.left().min(f64::from(root.client_width()) - size.width() - MARGIN).max(MARGIN);
-    let fits_below = button.bottom() + size.height() + MARGIN <= f64::from(root.client_height());
-    let top = if fits_below { button.bottom() + 2.0 } else { (button.top() - size.height() - 2.0).max(MARGIN) };
+    let left = button.left.min(f64::from(root.client_width()) - size.width() - MARGIN).max(MARGIN);
+    let fits_below = button.bottom + size.height() + MARGIN <= f64::from(root.client_height());
+    let top = if fits_below { button.bottom + 2.0 } else { (button.top - size.height() - 2.0).max(MARGIN) };
     list.style().set_property("inset", &format!("{}px auto auto {}px", round(top), round(left))).ok()
 }
 

@@ -53,6 +53,8 @@ pub enum Glyph {
     Link,
     /// Two broken lines, for an out-of-sync replica or a faulty network link.
     BrokenLink,
+    /// A network link.
+    BothWays,
     /// A magnifying glass, for opening a command's trace.
     Inspect,
     /// A folder.
@@ -137,6 +139,7 @@ impl Glyph {
             Self::Pulse => "M1.5 9h3l2-5.5 3 9 2-3.5h3",
             Self::Table => "M2 2.5h12v11H2zM2 6h12M6 6v7.5",
             Self::Exclamation => "M8 3v6M8 12.6v.1",
+            Self::BothWays => "M2 5h12l-3-3M14 11H2l3 3",
             Self::BrokenLink => "M3 5h3M10 5h3M3 11h3M10 11h3M9 3L7 13",
         }
     }

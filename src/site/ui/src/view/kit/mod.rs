@@ -9,6 +9,7 @@ mod manual;
 mod menu;
 mod paused;
 pub(super) mod plot;
+mod popover;
 mod span;
 mod verbatim;
 
@@ -17,11 +18,12 @@ pub use self::{
     confirm::ConfirmButton,
     copy::CopyButton,
     dialog::Dialog,
-    dropdown::{Dropdown, icon_label, item},
+    dropdown::{Dropdown, icon_label, item, viewport_area},
     icon::Glyph,
     menu::Menu,
     paused::paused_hint,
     plot::Plot,
+    popover::Popover,
     span::{DEFAULT_SPAN_MS, span_select},
     verbatim::{verbatim, with_names},
 };

@@ -29,6 +29,7 @@ use super::{kit::Button, share::landing_view};
 use crate::{
     course::LessonInfo,
     dom,
+    messages::msg,
     model::{chips::rich_text, command::wrap_long_code},
     state::{State, action::Action, layout::Pane},
     text::{self, lesson as strings},
@@ -54,6 +55,7 @@ pub fn lesson_pane(state: &State, dispatch: &Callback<Action>) -> Html {
                 <Button label={strings::RELOAD} class="is-main" on={|_| dom::reload()} />
             </>
         },
+        (None, Some(_)) if state.awaits_puzzle() => html! { <p role="status">{ msg!(puzzle_preparing) }</p> },
         (None, Some(_)) if state.blocks.is_empty() => Html::default(),
         (None, Some(lesson)) if state.steps.steps.is_empty() => all_steps::without_steps(state, lesson, dispatch),
         (None, Some(lesson)) if state.all_steps => all_steps::all_steps(state, lesson, dispatch),
@@ -72,7 +74,7 @@ pub fn lesson_pane(state: &State, dispatch: &Callback<Action>) -> Html {
         <section id={Pane::Lesson.id()} class="pane pane-lesson" aria-label={text::pane(Pane::Lesson)} tabindex="-1">
             { stepper::stepper(state, dispatch) }
             <TextPane title={lesson.map_or(text::SANDBOX, |lesson| lesson.title)} {position} {content_key}>{ content }</TextPane>
-            if state.shared_run.message.is_none() { { dock::dock(state, dispatch) } }
+            if state.shared_run.message.is_none() && !state.awaits_puzzle() { { dock::dock(state, dispatch) } }
         </section>
     }
 }

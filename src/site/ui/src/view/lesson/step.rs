@@ -8,14 +8,21 @@ use super::{
 };
 use crate::{
     course::LessonInfo,
+    dom,
     messages::msg,
-    model::steps::{Piece, Step},
+    model::{
+        route::Route,
+        steps::{Piece, Step},
+    },
     state::{
         State,
         action::Action,
         open_step::{StepAction, StepPhase},
     },
-    view::why::{why_lost_button, why_service_button},
+    view::{
+        kit::CopyButton,
+        why::{why_lost_button, why_service_button},
+    },
 };
 use ottla_prose::{Block, counts_as_challenge};
 use yew::prelude::*;
@@ -67,6 +74,9 @@ pub fn step(state: &State, lesson: &LessonInfo, step: &Step, dispatch: &Callback
     let has_begun = visible.iter().any(|piece| piece.is_action() && step_progress.is_done(piece));
     html! {
         <div class={classes!("step", has_begun.then_some("has-begun"))} aria-live="polite">
+            if state.is_at_puzzle() {
+                <CopyButton text={dom::url_with_hash(&Route::puzzle(lesson.id))} label={msg!(puzzle_copy)} class="puzzle-link is-quiet" />
+            }
             <h2>{ &step.head.name }</h2>
             if at == 0 { { objective(state, lesson) } }
             <div key={format!("{} {at}", lesson.id)} class="step-parts">{ for parts }</div>

@@ -135,6 +135,10 @@ pub fn next_lesson(finished: &str, progress: &Progress) -> Html {
     html! {
         <div class="onward">
             <p>{ msg!(summary_path_end, path = at.path.title) }</p>
+            // The other paths build on the first one, whose learner has not run a real cluster yet.
+            if at.path.after.is_none() {
+                <a class="button is-main" href="./own-machine.html">{ msg!(summary_own_machine) }{ Glyph::Arrow }</a>
+            }
             { for links }
             if !ottla_prose::is_challenge(finished) { { progress_link() } }
             if let Some(next) = next { <a class="onward-optional" href={Route::hash(Some(next.id))}>{ msg!(summary_optional, title = course::title(next.id)) }</a> }

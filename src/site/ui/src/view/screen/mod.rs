@@ -2,6 +2,7 @@
 
 mod faults;
 mod moments;
+mod selection;
 mod toolbar;
 
 pub use self::toolbar::diagram_tools;
@@ -35,6 +36,7 @@ pub fn screen(state: &State, dispatch: &Callback<Action>) -> Html {
         state.open_experiment().map(|_| "is-experiment"),
         state.has_tall_terminals().then_some("has-tall-terminals"),
         state.fits_output().then_some("fits-output"),
+        (state.is_own_sandbox() && !state.snapshot.topics.is_empty()).then_some("has-wide-diagram"),
         layout.legend.then_some("has-legend"),
     );
     html! {
@@ -71,6 +73,7 @@ fn lab(state: &State, dispatch: &Callback<Action>) -> Html {
                     <h2 class="sr">{ text::pane(Pane::Cluster) }</h2>
                     { toolbar::toolbar(state, dispatch) }
                     { cluster(state, dispatch) }
+                    { selection::menu(state, dispatch) }
                     if state.has_moments() { { moments::strip(state, dispatch) } }
                 </section>
             }
@@ -87,7 +90,10 @@ fn cluster(state: &State, dispatch: &Callback<Action>) -> Html {
     match state.console_refresh_key() {
         Some(refresh_key) => html! { <LazyView console={refresh_key} /> },
         None if state.offers_starts() && !has_view && !state.snapshot.is_empty() => start_cards(state, dispatch),
-        None => html! { <ClusterView ..view_props(state) /> },
+        None => {
+            let brokers = state.is_own_sandbox().then(|| selection::brokers(state, dispatch));
+            html! { <ClusterView {brokers} ..view_props(state) /> }
+        }
     }
 }
 

@@ -4,7 +4,7 @@ use crate::{
     messages::msg,
     model::chips::rich_text,
     protocol::MomentRequest,
-    state::{State, action::Action},
+    state::{State, action::Action, selection::Operation},
     view::{
         kit::{Button, Glyph, filter_dispatch},
         lesson::trusted_html,
@@ -23,8 +23,12 @@ pub fn strip(state: &State, dispatch: &Callback<Action>) -> Html {
             <p class="moment-caption" aria-live="polite" aria-atomic="true">
                 if let Some(moments) = shown { { caption(state, &moments.caption) } }
                 else if moments.is_some() { <span class="muted">{ msg!(moments_over) }</span> }
+                else if state.is_following() { <span class="muted">{ msg!(following_none) }</span> }
             </p>
             { for moments.map(|moments| buttons(moments, dispatch)) }
+            if state.is_following() {
+                <Button label={msg!(following_stop)} class="is-quiet" on={dispatch.reform(|_| Action::Operate(Operation::Follow(None)))} />
+            }
         </div>
     }
 }

@@ -3,7 +3,7 @@
 
 use super::{
     SceneContext,
-    kit::{color, inspect, program_places},
+    kit::{color, program_places, select},
     program::{assignment, fetch_sources, is_idle, last_rejection, pending_records, rejection},
 };
 use crate::{
@@ -13,7 +13,7 @@ use crate::{
         stage::{abbreviate, is_standalone, label},
         tile::Tile,
     },
-    state::Inspected,
+    state::selection::Target,
     view::kit::with_names,
 };
 use ottla_prose::{Actor, ActorRole, Coloring, Figure, Term};
@@ -184,9 +184,11 @@ pub fn card(cx: &SceneContext<'_>, actor_view: ActorView<'_>, topic: &str, cards
         (!has_run && cx.is_goal(&actor.place())).then_some("is-goal"),
     );
     let area = RecordArea::new(cx, cards_in_row);
+    let can_start = card.command.is_some() || cx.staging.puzzle.iter().flatten().any(|start| start.actor == actor.name);
+    let has_actions = can_start || (pid.is_some() && card.exit.is_none());
     html! {
-        <button type="button" key={actor.name.clone()} {class} data-pid={pid.map(|pid| pid.to_string())} disabled={client.is_none()}
-            data-place={places.into_iter().flatten().collect::<Vec<_>>().join(" ")} onclick={pid.map(|pid| inspect(cx, Inspected::Program(pid)))}>
+        <button type="button" key={actor.name.clone()} {class} data-pid={pid.map(|pid| pid.to_string())} disabled={!has_actions}
+            data-place={places.into_iter().flatten().collect::<Vec<_>>().join(" ")} onclick={select(cx.dispatch, Target::Actor(actor_view.index))}>
             <span class="actor-head">
                 { actor_view.chip() }
                 if let Some(acks) = card.acks.as_ref().filter(|_| uses_topic && cx.shows_term(Term::Acks)) { <code>{ "acks=" }{ acks }</code> }

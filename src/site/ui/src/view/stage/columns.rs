@@ -244,7 +244,7 @@ fn record_style(
         Some(TransactionOutcome::Aborted) => return styled("is-wrong", msg!(diagram_record_aborted), "mark:aborted"),
         _ => {}
     }
-    if record.offset >= log.high_watermark && cx.shows_term(Term::HighWatermark) {
+    if record.offset >= log.high_watermark && !log.at_rest && cx.shows_term(Term::HighWatermark) {
         return styled("is-early", "", "mark:early");
     }
     if is_duplicate(cx, log, record) {

@@ -6,8 +6,13 @@ use super::SceneContext;
 use crate::{
     messages::msg,
     model::{key_color, tile::Tile},
-    state::{Inspected, action::Action},
+    state::{
+        Inspected,
+        action::Action,
+        selection::{Selection, Target},
+    },
     text::{self, stage as strings},
+    view::kit::viewport_area,
 };
 use ottla_prose::Coloring;
 use ottla_view::{ClientCard, NodeState, RecordCell};
@@ -36,9 +41,22 @@ pub fn partition_name(number: i32) -> Html {
     html! { <span class="abbreviated" data-short={msg!(diagram_partition_short, number)}><span class="aside">{ msg!(diagram_partition, number) }</span></span> }
 }
 
-/// A click handler that opens the details panel.
+/// A click handler that opens the menu of a broker or client, and the details panel of anything else. The live page has no
+/// terminal in which an action could run.
 pub fn inspect(cx: &SceneContext<'_>, subject: Inspected) -> Callback<MouseEvent> {
-    cx.dispatch.reform(move |_: MouseEvent| Action::Inspect(Some(subject.clone())))
+    match subject {
+        Inspected::Node(id) if !cx.is_live() && cx.broker(id).is_some() => select(cx.dispatch, Target::Broker(id)),
+        Inspected::Program(pid) if !cx.is_live() => select(cx.dispatch, Target::Client(pid)),
+        _ => cx.dispatch.reform(move |_: MouseEvent| Action::Inspect(Some(subject.clone()))),
+    }
+}
+
+/// A button's click handler that opens the menu of a target.
+pub fn select(dispatch: &Callback<Action>, target: Target) -> Callback<MouseEvent> {
+    dispatch.reform(move |event: MouseEvent| {
+        let button = event.target_dyn_into::<web_sys::Element>().and_then(|clicked| clicked.closest("button").ok()?);
+        Action::Select(button.map(|button| Selection { target, anchor: viewport_area(&button) }))
+    })
 }
 
 /// The size of a record's value if it is at least 10 kB; empty otherwise.

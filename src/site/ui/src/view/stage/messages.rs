@@ -115,7 +115,8 @@ fn route(layer: &Element, near: &Element, far: &Element) -> Option<Wire> {
     let around = |element: &Element, selector: &str| element.closest(selector).ok().flatten();
     let topic = around(far, ".topic").filter(|_| far.has_attribute("data-lane"));
     let (near_area, far_area) = (area(layer, near), area(layer, topic.as_ref().unwrap_or(far)));
-    if around(near, ".of-lanes, .calls").is_some() {
+    let is_beside = far.has_attribute("data-server") && far_area.left > near_area.right;
+    if around(near, ".calls").is_some() || (around(near, ".of-lanes").is_some() && !is_beside) {
         let has_partitions = topic.is_some_and(|topic| query_all(&topic, "[data-lane]").len() > 1);
         let log_end = query_all(far, ".slot, .run").pop().filter(|_| has_partitions);
         return Some(Wire::vertical(near_area, far_area, log_end.map(|end| area(layer, &end))));

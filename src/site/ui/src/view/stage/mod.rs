@@ -23,6 +23,7 @@ mod lanes;
 mod latest;
 mod lazy;
 mod legend;
+mod links;
 mod messages;
 mod metrics;
 mod networks;
@@ -44,7 +45,8 @@ mod zookeeper;
 use self::{arrows::Arrows, context::SceneContext, status_bar::StatusBar};
 pub use self::{
     details::{Details, definition_list},
-    kit::client_name,
+    kit::{client_name, select, state_class},
+    links::link_name,
 };
 use super::kit::{Glyph, use_dispatch};
 use crate::{
@@ -124,7 +126,7 @@ pub fn Stage(props: &StageProps) -> Html {
         hides_solution: props.hides_solution,
         is_overview: props.scene.is_none() || is_live,
         open_lane: props.open_lane.as_deref(),
-        has_room_for_messages: props.staging.has_moments(),
+        has_room_for_messages: props.staging.has_moments() || !props.step_staging.moments.is_empty(),
         slot: None,
     };
     let bundle = lazy::bundle(&cx).filter(|_| !props.is_concealed && !is_live);

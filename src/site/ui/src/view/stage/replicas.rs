@@ -91,7 +91,9 @@ impl<'a> Replicas<'a> {
         let replaced = replaced.and_then(|other| other.value.as_deref());
         let status =
             replaced.map_or_else(|| large_size(record), |value| msg!(diagram_record_replaced, value = label(value)));
-        let is_pending = self.leader.is_some_and(|leader| offset >= leader.high_watermark);
+        // A stopped leader has only an older checkpoint of its high watermark.
+        let is_pending =
+            self.leader.is_some_and(|leader| offset >= leader.high_watermark && !(leader.at_rest && record.confirmed));
         let is_acknowledged = self.row.leader == Some(id) && self.cx.shows_mark(Mark::Confirmed) && record.confirmed;
         // If the step does not show the high watermark, a record above it looks uncommitted only until it is acknowledged.
         let looks_uncommitted = is_pending && (self.cx.shows_term(Term::HighWatermark) || !record.confirmed);
@@ -242,7 +244,9 @@ impl<'a> Replicas<'a> {
         );
         html! {
             <div key={id} {class} data-copy={id.to_string()} data-place={self.cx.is_staged().then(|| self.place(id))}
-                ~style={format!("grid-row: {}", line + 1)}>{ self.row_label(id) }{ for offsets.iter().map(offset_cell) }</div>
+                ~style={format!("grid-row: {}", line + 1)}>
+                { self.row_label(id) }{ for offsets.iter().map(offset_cell) }{ super::links::of_replica(self.cx, id, self.row.leader) }
+            </div>
         }
     }
 
@@ -295,9 +299,9 @@ impl<'a> Replicas<'a> {
 
     /// The line at the high watermark, or at the last stable offset while a transaction is open. `x` locates an offset.
     fn read_limit_line(&self, x: &dyn Fn(i64) -> f64) -> Html {
-        let Some(leader) =
-            self.leader.filter(|_| !self.cx.hides("mark:boundary") && self.cx.shows_term(Term::HighWatermark))
-        else {
+        let Some(leader) = self.leader.filter(|leader| {
+            !leader.at_rest && !self.cx.hides("mark:boundary") && self.cx.shows_term(Term::HighWatermark)
+        }) else {
             return Html::default();
         };
         let limit = read_limit(leader);
@@ -366,14 +370,24 @@ pub fn replicas(cx: &SceneContext<'_>, topic: &TopicRow, row: &PartitionRow, is_
 
 /// The replicas scene.
 pub fn draw(cx: &SceneContext<'_>) -> Html {
-    let topics = cx.topics();
+    let followed = cx.moments().and_then(|moments| moments.partition.as_ref());
+    let is_drawn = |topic: &TopicRow, row: &PartitionRow| {
+        followed.is_none_or(|name| *name == format!("{}-{}", topic.name, row.partition))
+    };
+    let mut topics = cx.topics();
+    topics.retain(|topic| topic.partitions.iter().any(|row| is_drawn(topic, row)));
     let is_side_by_side = topics.len() > 1;
     let mut topic_cx = if is_side_by_side { cx.side_by_side(topics.len()) } else { *cx };
     if cx.has_room_for_messages && !cx.is_narrow {
         topic_cx.width -= if is_side_by_side { MESSAGES_WIDTH_SIDE_BY_SIDE } else { MESSAGES_WIDTH };
     }
     let body = |topic: &TopicRow| {
-        topic.partitions.iter().map(|row| replicas(&topic_cx, topic, row, !is_side_by_side)).collect()
+        topic
+            .partitions
+            .iter()
+            .filter(|row| is_drawn(topic, row))
+            .map(|row| replicas(&topic_cx, topic, row, !is_side_by_side))
+            .collect()
     };
     html! {
         <div class={classes!("parts", "of-replicas", if is_side_by_side { "side-by-side" } else { "is-wide" })}>

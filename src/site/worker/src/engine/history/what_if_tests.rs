@@ -46,7 +46,7 @@ const STOP_FOLLOWERS: (u32, &str, u64) = (1, "fault stop 2; fault stop 3", 6_000
 
 #[test]
 fn a_changed_setting_overrides_the_topic_config_and_rejections_are_counted() {
-    let mut engine = play(Some("min-isr"), &[PRODUCE, (0, "rent", 2_000), STOP_FOLLOWERS, (0, "coffee", 6_000)]);
+    let mut engine = play(Some("acks"), &[PRODUCE, (0, "rent", 2_000), STOP_FOLLOWERS, (0, "coffee", 6_000)]);
     let (run, comparison) =
         compare_variation(&mut engine, Variation::Setting { key: "min.insync.replicas".into(), value: "1".into() });
     assert_eq!(run.unlike, BranchDifference::Setting("min.insync.replicas=1".into()));
@@ -67,7 +67,7 @@ fn a_changed_setting_overrides_the_topic_config_and_rejections_are_counted() {
 fn a_record_that_succeeds_on_a_retry_does_not_count_as_rejected() {
     let retrying = format!("{} --message-send-max-retries 1000", PRODUCE.1);
     let lines = [(0, retrying.as_str(), 2_000), STOP_FOLLOWERS, (0, "coffee", 3_000), (1, "fault start 2", 10_000)];
-    let mut engine = play(Some("min-isr"), &lines);
+    let mut engine = play(Some("acks"), &lines);
     let (at_us, original) = lines_with(&engine, "fault start").remove(0);
     let (run, comparison) =
         compare_variation(&mut engine, Variation::Deed { at_us, did: original.clone(), instead: None });

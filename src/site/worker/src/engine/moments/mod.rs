@@ -7,13 +7,14 @@ mod plan;
 mod play;
 
 use super::{Engine, FORCE_UPDATE_US, history::is_user_input};
+use crate::messages::msg;
 use ottla_lab::moments::timer_cards;
 use ottla_view::{
     ActorCard, LabInput,
     messages::{ClockRequest, HistoryRequest, LessonRequest, MomentRequest, WorkerRequest, WorkerUpdate},
     moments::{Endpoint, Message, MessageKind, MomentFilter, MomentView, MomentsView},
 };
-use ottla_world::Pid;
+use ottla_world::{Pid, Time};
 use play::{Phase, Position};
 
 /// The moments of the open step, and how far they have been played.
@@ -25,11 +26,15 @@ pub(super) struct Pacer {
     moments: Vec<MomentView>,
     /// The journal entries from which `moments` were found. A further entry can change those that are still to come.
     planned: std::ops::Range<usize>,
+    /// The time from which they were found.
+    planned_from: Time,
     due: Option<DuePlan>,
     /// `None` while time runs as usual.
     position: Option<Position>,
     /// Whether the learner has stopped at a moment.
     is_stopped: bool,
+    /// Whether the learner is choosing an action in the diagram.
+    is_held: bool,
 }
 
 /// An input whose moments the next tick looks for, so that its echo does not wait for the search.
@@ -69,7 +74,18 @@ impl Engine {
                 (self.pacer.filter, self.pacer.is_manual) = (filter.clone(), *is_manual);
                 // After a reload, the step may already have its moments.
                 self.pacer.due = self.last_input_of_step().map(|entry| DuePlan { entry, plays: false });
+                if filter.producer.is_some() {
+                    self.pacer.due = Some(DuePlan { entry: self.lab.entries().len(), plays: true });
+                }
                 Vec::new()
+            }
+            (MomentRequest::HoldMoment(is_held), _) => {
+                self.pacer.is_held = *is_held;
+                // While a message travels, the caption already describes its arrival.
+                match position.filter(|at| *is_held && at.phase == Phase::Travel) {
+                    Some(at) => self.stop_at(at.index),
+                    None => Vec::new(),
+                }
             }
             _ if count == 0 || self.history.is_compared() => return Vec::new(),
             (MomentRequest::ShowMoment(index), _) => self.stop_at((*index as usize).min(count - 1)),
@@ -91,6 +107,9 @@ impl Engine {
     pub(super) fn interrupt_moments(&mut self, request: &WorkerRequest) -> Vec<WorkerUpdate> {
         match request {
             WorkerRequest::Clock(ClockRequest::Play) => self.pacer.is_stopped = false,
+            // The page confirms the open step after an input at an earlier moment.
+            WorkerRequest::Lesson(LessonRequest::Begin { step })
+                if self.pacer.due.is_some() && self.session.as_ref().is_some_and(|open| open.step() == *step) => {}
             WorkerRequest::Clock(ClockRequest::Speed(_) | ClockRequest::Step { .. } | ClockRequest::Advance { .. })
             | WorkerRequest::Lesson(LessonRequest::Begin { .. }) => {
                 let was_pacing = self.pacer.position.is_some();
@@ -114,6 +133,7 @@ impl Engine {
         let is_done = self.session.as_ref().is_some_and(|session| session.verdict().phase.is_done());
         let pacer = &mut self.pacer;
         let entry = match pacer.position.take().map(Position::next_index) {
+            _ if pacer.is_held => self.lab.entries().len(),
             Some(0) => pacer.planned.start,
             Some(next) if next < pacer.moments.len() => return,
             _ if is_done => return,
@@ -136,6 +156,15 @@ impl Engine {
     }
 
     fn actor_name(&self, cards: &[ActorCard], pid: Pid) -> Option<String> {
+        if let Some(producer) = self.pacer.filter.producer {
+            let is_consumer = self.lab.activity().behavior(pid).is_some_and(|it| it.consumer.is_some());
+            let name = if pid.0 == producer {
+                Some(msg!(followed_producer))
+            } else {
+                is_consumer.then_some(msg!(followed_consumer))
+            };
+            return name.map(str::to_owned);
+        }
         let index = cards.iter().position(|card| card.pids.contains(&pid.0))?;
         Some(self.session.as_ref()?.definition().staging.actors.get(index)?.name.clone())
     }
@@ -146,6 +175,7 @@ impl Engine {
             return None;
         }
         let mut view = MomentsView::default();
+        view.partition.clone_from(&self.pacer.filter.partition);
         view.count = self.moment_count() as u32;
         view.cards = timer_cards(&self.lab, &self.pacer.filter, &|pid| self.actor_name(actors, pid));
         let Some((position, moment)) = self.pacer.current() else {

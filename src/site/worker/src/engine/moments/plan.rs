@@ -3,6 +3,7 @@
 use super::{Engine, play::Position};
 use ottla_lab::moments::MomentFinder;
 use ottla_view::moments::MomentView;
+use ottla_world::Time;
 
 /// How long after an input its moments can be, in milliseconds of virtual time. This covers a broker's session, and the
 /// timeouts that lessons choose.
@@ -13,17 +14,22 @@ impl Engine {
     pub(super) fn plan_moments(&mut self) {
         let (now_us, entries) = (self.lab.now().as_micros(), self.lab.entries().len());
         if let Some(due) = self.pacer.due.take().filter(|_| !self.auto_pause.has_open_question())
-            && let Some(moments) = self.find_moments(due.entry).filter(|moments| !moments.is_empty())
+            && let from = self.lab.entries().get(due.entry).map_or(self.lab.now(), |entry| entry.at)
+            && let Some(moments) = self.find_moments(from, due.entry).filter(|moments| !moments.is_empty())
         {
             let plays = due.plays && self.clock.is_playing() && !self.clock.is_fast();
             let first = moments.iter().position(|moment| moment.at_us >= now_us).filter(|_| plays);
             self.pacer.position = first.map(|index| Position::waiting(index, now_us));
             self.pacer.is_stopped = self.pacer.is_manual;
-            (self.pacer.moments, self.pacer.planned) = (moments, due.entry..entries);
+            if self.pacer.filter.producer.is_some() && self.pacer.filter.partition.is_none() {
+                self.pacer.filter.partition = moments[0].messages.first().and_then(|first| first.partition.clone());
+            }
+            (self.pacer.moments, self.pacer.planned, self.pacer.planned_from) = (moments, due.entry..entries, from);
         }
         let Some(unplanned) = self.lab.entries().get(self.pacer.planned.end) else { return };
         if self.pacer.moments.last().is_some_and(|last| last.at_us > unplanned.at.as_micros()) {
-            self.pacer.moments = self.find_moments(self.pacer.planned.start).unwrap_or_default();
+            self.pacer.moments =
+                self.find_moments(self.pacer.planned_from, self.pacer.planned.start).unwrap_or_default();
             if self.pacer.current().is_none_or(|(_, moment)| moment.at_us < now_us) {
                 self.pacer.release();
             }
@@ -32,8 +38,7 @@ impl Engine {
     }
 
     /// Replays the run from a journal entry, and continues past its present until the lesson would pause time.
-    fn find_moments(&mut self, entry: usize) -> Option<Vec<MomentView>> {
-        let start = self.lab.entries().get(entry)?.at;
+    fn find_moments(&mut self, start: Time, entry: usize) -> Option<Vec<MomentView>> {
         let mut lab = self.lesson_snapshot_at(start, entry)?.lab;
         let mut finder = MomentFinder::new(&lab, self.pacer.filter.clone());
         let horizon = start.plus_millis(HORIZON_MS);

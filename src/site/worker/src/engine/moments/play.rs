@@ -69,6 +69,9 @@ impl Position {
 impl Engine {
     /// Plays the moments for `elapsed_us` of real time. `None` if time runs as usual.
     pub(in crate::engine) fn pace(&mut self, elapsed_us: u64) -> Option<Vec<WorkerUpdate>> {
+        if self.pacer.is_held {
+            return Some(Vec::new());
+        }
         if self.pacer.is_active() && !self.history.is_rewound() {
             self.plan_moments();
         }
@@ -122,6 +125,11 @@ impl Engine {
         let until = Time::from_micros(until_us);
         if self.history.present_time().is_some_and(|present| present <= until) {
             updates.extend(self.return_to_present());
+        }
+        // An input has its first effects in its own instant.
+        if self.lab.now() == until && self.lab.next_event_at() == Some(until) {
+            self.advance_to(until);
+            updates.extend(self.collect_updates_after(0, 0));
         }
         while self.lab.now() < until {
             let before = self.lab.now();

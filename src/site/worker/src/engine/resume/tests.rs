@@ -116,7 +116,7 @@ fn sandbox() -> Tab {
     tab
 }
 
-/// The lesson on acks at the start of its second step: two producers run.
+/// The lesson on acks at the start of its puzzle: two producers run.
 fn acks() -> Tab {
     let mut tab = Tab::open(Some("acks"));
     tab.engine.handle_request(&LessonRequest::Begin { step: 0 }.into());
@@ -127,6 +127,7 @@ fn acks() -> Tab {
         tab.type_line(terminal, "first", 2_000);
         tab.engine.handle_request(&LessonRequest::Begin { step: terminal + 1 }.into());
     }
+    tab.engine.handle_request(&LessonRequest::Begin { step: 3 }.into());
     tab.save();
     tab
 }
@@ -240,13 +241,13 @@ fn the_step_restarts_after_a_reload_and_after_each_kind_of_recovery() {
         assert_eq!((tab.goals(), tab.programs()), (goals, if reason.is_some() { 0 } else { 2 }));
         // The page sends what it has stored; that does not move the start of the step.
         tab.send(LessonRequest::ImportProgress { step: 0, tasks: Vec::new() }.into(), 0);
-        assert_eq!(tab.step(), 2);
+        assert_eq!(tab.step(), 3);
         // A second reload resumes, and repeats a notice that the learner has not acted on.
         let hash = tab.hash();
         assert_eq!((recovery_notice(&tab.reload()), tab.hash()), (reason.map(|reason| (reason, true)), hash));
 
         tab.engine.handle_request(&LessonRequest::TryAgain.into());
-        assert_eq!((tab.hash(), tab.goals(), tab.programs(), tab.step()), (at_start, 0, 2, 2), "{reason:?}");
+        assert_eq!((tab.hash(), tab.goals(), tab.programs(), tab.step()), (at_start, 0, 2, 3), "{reason:?}");
         lose_a_record(&mut tab);
         assert_eq!(tab.goals(), goals);
         assert_eq!((recovery_notice(&tab.reload()), tab.programs()), (None, 2));
@@ -260,8 +261,8 @@ fn without_the_journal_only_the_lesson_can_restart() {
     let goals = tab.goals();
     tab.store.values.remove("run:acks");
     assert_eq!(recovery_notice(&tab.reload()), Some((RecoveryReason::NoJournal, false)));
-    assert!([None, Some(0), Some(2)].into_iter().all(|step| tab.engine.is_step_start_lost(step)));
-    assert_eq!((tab.goals(), tab.step()), (goals, 2));
+    assert!([None, Some(0), Some(3)].into_iter().all(|step| tab.engine.is_step_start_lost(step)));
+    assert_eq!((tab.goals(), tab.step()), (goals, 3));
 }
 
 #[test]
@@ -330,9 +331,9 @@ fn each_branch_has_its_own_progress_after_a_reload() {
     let mut tab = acks();
     let at_start = tab.hash();
     lose_a_record(&mut tab);
-    tab.engine.handle_request(&LessonRequest::Begin { step: 3 }.into());
+    tab.engine.handle_request(&LessonRequest::Begin { step: 4 }.into());
     let ahead = tab.engine.newest_progress();
-    assert!(tab.engine.rewind_to_step_start(Some(2)));
+    assert!(tab.engine.rewind_to_step_start(Some(3)));
     tab.save();
     let behind = tab.engine.newest_progress();
     assert_ne!(ahead, behind);
@@ -369,8 +370,6 @@ fn a_lesson_can_be_completed_after_a_recovery_and_a_step_restart() {
     assert!(recovery_notice(&tab.reload_with(Replay::Until(&mut || true))).is_some());
     tab.send(LessonRequest::TryAgain.into(), 0);
     lose_a_record(&mut tab);
-    let consume = "kafka-console-consumer.sh --bootstrap-server localhost:9093 --topic payments --from-beginning";
-    tab.type_line(2, consume, 15_000);
     assert!(tab.engine.session.as_ref().unwrap().is_solved());
 }
 

@@ -93,18 +93,10 @@ pub fn add_secondary_buttons(state: &State, step: &Step, content: &mut DockConte
     let last_task = step.pieces.iter().rfind(|piece| piece.is_task());
     // Hints are about the step's goal, so they would give away a task that is still hidden.
     let has_hints = match state.step_phase() {
-        Some(StepPhase::Task(piece)) if Some(piece) == last_task => has_problem || is_puzzle(piece),
+        Some(StepPhase::Task(piece)) if Some(piece) == last_task => has_problem || needs_thought(piece),
         phase => phase == Some(StepPhase::Waiting) && has_problem,
     };
-    let goal = open_goal(state, step).filter(|_| has_hints && !state.is_waiting());
-    // The body has the same shape with and without hints, so that a blank keeps what the learner has entered.
-    content.body = html! { <>{ content.body.clone() }{ goal.map(hints).unwrap_or_default() }</> };
-    if let Some(goal) = goal {
-        let (id, label) = (goal.id.clone(), lesson_strings::hint(goal.hints.len()));
-        let hint = (goal.more_hints > 0)
-            .then(|| secondary(label.to_owned(), dispatch.reform(move |()| Action::Hint(id.clone()))));
-        content.secondary.splice(0..0, hint);
-    }
+    add_hints(open_goal(state, step).filter(|_| has_hints && !state.is_waiting()), content, dispatch);
     let others =
         [Some(Recovery::RestartStep), state.status.go_back_to.map(Recovery::EarlierStep)].into_iter().flatten();
     // A rehearsal has shown that a restart would not help if it offers the lesson's cluster.
@@ -119,7 +111,18 @@ pub fn add_secondary_buttons(state: &State, step: &Step, content: &mut DockConte
     }
 }
 
+/// Adds the hints that have been shown for a goal, and the button for the next one.
+pub fn add_hints(goal: Option<&GoalRow>, content: &mut DockContent, dispatch: &Callback<Action>) {
+    // The body has the same shape with and without hints, so that a blank keeps what the learner has entered.
+    content.body = html! { <>{ content.body.clone() }{ goal.map(hints).unwrap_or_default() }</> };
+    if let Some(goal) = goal.filter(|goal| goal.more_hints > 0) {
+        let (id, label) = (goal.id.clone(), lesson_strings::hint(goal.hints.len()));
+        let on = dispatch.reform(move |_| Action::Hint(id.clone()));
+        content.secondary.insert(0, html! { <Button {label} class="is-quiet" {on} /> });
+    }
+}
+
 /// Whether a task needs more than running a given command or sending a given line.
-fn is_puzzle(piece: &Piece) -> bool {
+fn needs_thought(piece: &Piece) -> bool {
     !matches!(piece.block, Block::Run { .. } | Block::Type { .. })
 }

@@ -25,6 +25,12 @@ pub enum Purpose {
     Save,
     /// It focuses the terminal, in which the learner has to type the command.
     Type,
+    /// It focuses the diagram, in which the learner has to select something.
+    Select,
+    /// It starts an actor of a puzzle.
+    Start,
+    /// It shows a puzzle's next moment.
+    Moment,
     /// It shows the command that the learner could type.
     Solution,
     /// It stops the program for which a command is waiting.
@@ -49,6 +55,9 @@ impl Purpose {
             Self::Run => "run",
             Self::Save => "save",
             Self::Type => "type",
+            Self::Select => "select",
+            Self::Start => "start",
+            Self::Moment => "moment",
             Self::Solution => "solution",
             Self::Stop => "stop",
             Self::Skip => "skip",
@@ -101,7 +110,8 @@ pub fn DockButton(props: &PrimaryButton) -> Html {
     let is_guarded = props.is_busy || *accepted != appearance;
     let onclick = if is_guarded { Callback::noop() } else { props.on.reform(|_: MouseEvent| ()) };
     let glyph = match props.purpose {
-        Purpose::Run | Purpose::Save => Some(Glyph::Play),
+        Purpose::Run | Purpose::Save | Purpose::Start => Some(Glyph::Play),
+        Purpose::Select => Some(Glyph::Bolt),
         Purpose::Stop => Some(Glyph::Stop),
         Purpose::Skip => Some(Glyph::Next),
         Purpose::Undo | Purpose::Restart => Some(Glyph::Replay),

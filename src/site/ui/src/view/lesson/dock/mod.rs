@@ -4,6 +4,7 @@ mod advice;
 mod button;
 mod command;
 mod finished;
+mod puzzle;
 mod recovery;
 mod task;
 
@@ -46,9 +47,13 @@ impl DockContent {
 /// The dock, if there is anything to do.
 pub fn dock(state: &State, dispatch: &Callback<Action>) -> Html {
     let Some(DockContent { body, secondary, primary }) = dock_content(state, dispatch) else { return Html::default() };
-    let is_open = !state.all_steps && state.open_step().is_some();
+    // A puzzle's miss is explained once its moments have shown it.
+    let is_open = !state.all_steps && state.open_step().is_some() && !(state.is_at_puzzle() && state.is_at_moment());
+    let caption = |piece: &Piece| state.staging.tasks.get(piece.number as usize);
+    let is_in_diagram =
+        matches!(state.step_phase(), Some(StepPhase::Task(piece)) if caption(piece).is_some_and(|it| it.is_in_diagram));
     html! {
-        <div class="dock" data-turn={phase_name(state)} data-done={state.status.done.len().to_string()}>
+        <div class={classes!("dock", is_in_diagram.then_some("is-in-diagram"))} data-turn={phase_name(state)} data-done={state.status.done.len().to_string()}>
             <div class="dock-body prose">
                 <div class="dock-advice" aria-live="polite">if is_open { { advice::advice(state) } }</div>
                 { body }
@@ -87,6 +92,9 @@ fn dock_content(state: &State, dispatch: &Callback<Action>) -> Option<DockConten
             !state.steps.steps.is_empty() || (!state.goals.is_empty() && state.goals.iter().all(|goal| goal.done));
         return is_finished.then(|| finished::next_lesson(lesson, state.displayed_progress()))?;
     };
+    if state.is_at_puzzle() && (matches!(phase, StepPhase::Task(_)) || state.is_at_moment()) {
+        return puzzle::puzzle(state, step, dispatch);
+    }
     let mut content = match phase {
         StepPhase::Question(piece) => question(state, step, piece, dispatch),
         StepPhase::Done => done(state, dispatch),
@@ -171,13 +179,17 @@ fn next_step(state: &State, dispatch: &Callback<Action>) -> PrimaryButton {
 }
 
 fn done(state: &State, dispatch: &Callback<Action>) -> DockContent {
-    let complete = html! { <p class="dock-done" role="status">{ Glyph::Check }{ msg!(dock_complete) }</p> };
-    let restart = (state.has_leftovers() || state.lacks_result()).then(
+    let text = if state.is_at_puzzle() { msg!(puzzle_solved) } else { msg!(dock_complete) };
+    let complete = html! { <p class="dock-done" role="status">{ Glyph::Check }{ text }</p> };
+    let restart = (state.is_at_puzzle() || state.has_leftovers() || state.lacks_result()).then(
         || html! { <Button label={msg!(steps_restart)} class="is-quiet" on={dispatch.reform(|_| Action::RestartStep)} /> },
+    );
+    let from_start = state.has_skipped_to_puzzle().then(
+        || html! { <Button label={msg!(puzzle_from_start)} class="is-quiet" on={dispatch.reform(|_| Action::GoBackTo(0))} /> },
     );
     DockContent {
         body: Html::default(),
-        secondary: [complete].into_iter().chain(restart).collect(),
+        secondary: [complete].into_iter().chain(restart).chain(from_start).collect(),
         primary: next_step(state, dispatch),
     }
 }

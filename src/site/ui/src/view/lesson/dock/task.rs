@@ -31,6 +31,8 @@ use yew::prelude::*;
 
 /// The longest command that a task asks the learner to type on a touch screen.
 const MAX_TOUCH_COMMAND_BYTES: usize = 120;
+/// The most that is left to type of a command that gets a blank there.
+const MAX_TOUCH_BLANK_BYTES: usize = 32;
 
 /// The dock's content for a task.
 pub fn task(state: &State, piece: &Piece, dispatch: &Callback<Action>) -> DockContent {
@@ -85,7 +87,7 @@ pub fn task(state: &State, piece: &Piece, dispatch: &Callback<Action>) -> DockCo
                     }
                     None => {
                         let place = (piece.number, actual_terminal(*terminal));
-                        let content = find_task(state, heading, place, (command, hint), dispatch);
+                        let content = find_task(state, heading, place, (command, &for_touch(hint, command)), dispatch);
                         offer_solution(content, piece.number, command, dispatch)
                     }
                 },
@@ -192,6 +194,26 @@ fn unless_refused(state: &State, right_answer: String, run: Callback<()>) -> Cal
     })
 }
 
+/// On a touch screen, the start of a Kafka command is given, and the learner types its last options.
+fn for_touch(hint: &CommandHint, command: &str) -> CommandHint {
+    match (hint, given_start(command)) {
+        (CommandHint::Words(_), Some(start)) if dom::is_touch_screen() => {
+            CommandHint::AllBut(start.to_owned(), String::new())
+        }
+        _ => hint.clone(),
+    }
+}
+
+/// The shortest start of a single Kafka command that has the address and leaves little to type.
+fn given_start(command: &str) -> Option<&str> {
+    let is_script = command.contains(['|', ';', '\n', '&', '<', '>', '$']);
+    if is_script || !command.starts_with("kafka-") || command.len() > MAX_TOUCH_COMMAND_BYTES {
+        return None;
+    }
+    let mut starts = command.match_indices(" --").filter_map(|(space, _)| command.get(..=space));
+    starts.find(|start| start.contains(" --bootstrap-") && command.len() - start.len() <= MAX_TOUCH_BLANK_BYTES)
+}
+
 /// A command that the learner works out, by filling in a blank or by typing it.
 fn find_task(
     state: &State,
@@ -215,6 +237,9 @@ fn find_task(
         CommandHint::Words(_) if state.can_undo_attempts() => {
             let undo = dispatch.reform(|()| Action::UndoAttempts(None));
             DockContent::new(heading, PrimaryButton::new(Purpose::Undo, msg!(dock_undo), undo))
+        }
+        CommandHint::Words(_) if state.staging.tasks.get(number as usize).is_some_and(|task| task.is_in_diagram) => {
+            DockContent::new(heading, super::puzzle::select_button())
         }
         CommandHint::Words(_) => {
             let dispatch = dispatch.clone();
@@ -248,12 +273,12 @@ fn offer_solution(mut content: DockContent, number: u32, command: &str, dispatch
 }
 
 /// Puts a label in the place of "Show the solution", so that a second press there cannot hit another button.
-fn as_solution(mut content: DockContent) -> DockContent {
+pub fn as_solution(mut content: DockContent) -> DockContent {
     content.secondary.push(html! { <p class="dock-shown">{ msg!(dock_solution_shown) }</p> });
     content
 }
 
-fn show_solution(number: u32, dispatch: &Callback<Action>) -> Html {
+pub fn show_solution(number: u32, dispatch: &Callback<Action>) -> Html {
     let on = on_show_solution(number, dispatch).reform(|_| ());
     html! { <Button label={msg!(dock_show_solution)} class="is-quiet" {on} /> }
 }

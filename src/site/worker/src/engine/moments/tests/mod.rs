@@ -2,6 +2,7 @@
 
 mod causes;
 mod page;
+mod puzzles;
 
 use super::*;
 use ottla_view::moments::{MessageKind, Timer};
@@ -123,7 +124,7 @@ fn a_mistake_shows_its_own_consequence() {
     let mut page = Page::at_step(&lesson("at-least-once"), 0);
     page.run(0, "order-processor --commit before --crash-at after-processing:1");
     let captions = Vec::from_iter(page.moments[0].iter().map(|view| moment(view).caption.as_str())).join("\n");
-    let places = ["**commits** offset 5", "**charges** order ", "**crashes**"].map(|words| captions.find(words));
+    let places = ["**commits** offset 2", "**charges** order ", "**crashes**"].map(|words| captions.find(words));
     assert!(places[0].is_some() && places.is_sorted(), "{captions}");
 }
 
@@ -137,7 +138,7 @@ fn an_open_prediction_gets_no_moments_or_timers() {
 #[test]
 fn typing_ends_the_pacing_and_keeps_the_moments() {
     let mut page = Page::at_step(&lesson("at-least-once"), 0);
-    page.type_line(0, "order-processor --crash-at after-processing:3");
+    page.type_line(0, "order-processor --crash-at after-processing:2");
     page.tick_until(|page| moment(&page.view).caption.contains("**fetches**"));
     let count = moment(&page.view).count;
     assert!(!page.output.contains("booked"), "{}", page.output);

@@ -1,0 +1,22 @@
+//! The verdict on a puzzle. Only the cluster's state counts, and no single action is a mistake.
+
+use super::{Attempts, Judgement, Role, Task, differs, met, not_done, running};
+use ottla_lab::Action;
+
+impl Task {
+    pub(super) fn judge_puzzle(&self, attempts: Attempts<'_>) -> Judgement {
+        let goal = self.effect.as_ref().and_then(|effect| effect.state.as_ref());
+        if goal.is_some_and(|goal| goal.verdict(attempts.facts).is_done()) {
+            let last = attempts.in_step().rfind(|(_, action)| !matches!(action, Action::Program(_)));
+            return met(last.map_or(attempts.opened, |(id, _)| id));
+        }
+        // The solution may pass through the state of a miss.
+        if self.was_typed(attempts.lab, attempts.opened) {
+            return running();
+        }
+        match self.mistakes.iter().find(|(miss, _)| miss.has_happened(attempts, Role::Any)) {
+            Some((_, explanation)) => differs(explanation.clone()),
+            None => not_done(None),
+        }
+    }
+}

@@ -1,0 +1,189 @@
+//! The few things that can happen to a selected broker, client or link.
+//!
+//! Signals use the shell's builtin `kill`, because any program, such as `fault` or `pkill`, starts a millisecond later.
+
+use super::{State, Target};
+use crate::{
+    messages::msg,
+    model::{
+        faults::{LinkState, laptop_end},
+        order::distinct,
+    },
+};
+use ottla_prose::{ActorStart, Block};
+use ottla_view::NodeState;
+
+/// The most links to other brokers in a broker's menu. The Faults menu has all of them.
+const MAX_LINKS: usize = 4;
+/// Generated records are numbered from here, so that they do not look like offsets.
+const FIRST_NUMBER: u64 = 100;
+
+/// What a choice does.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Operation {
+    /// Runs a command in a free terminal.
+    Run {
+        /// The command.
+        command: String,
+        /// The terminal to use if it is free.
+        terminal: Option<usize>,
+    },
+    /// Types a line into a running program.
+    Type {
+        /// The program's terminal.
+        terminal: usize,
+        /// The line.
+        line: String,
+    },
+    /// Plays the next record of the producer with this process id as moments. `None` stops following.
+    Follow(Option<u32>),
+}
+
+/// An item of a target's menu.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Choice {
+    /// Its label.
+    pub label: String,
+    /// What it does.
+    pub operation: Operation,
+}
+
+fn run(label: impl Into<String>, command: String) -> Choice {
+    Choice { label: label.into(), operation: Operation::Run { command, terminal: None } }
+}
+
+/// `is_paused` is `None` if the diagram could not show a pause, and so could not offer to end it.
+fn signals(pid: u32, is_paused: Option<bool>) -> Vec<Choice> {
+    let mut choices = vec![run(msg!(selection_crash), format!("kill -9 {pid}"))];
+    if is_paused == Some(true) {
+        choices.push(run(msg!(selection_resume), format!("kill -CONT {pid}")));
+    } else {
+        choices.push(run(msg!(selection_stop), format!("kill {pid}")));
+        choices.extend(is_paused.map(|_| run(msg!(selection_pause), format!("kill -STOP {pid}"))));
+    }
+    choices
+}
+
+impl State {
+    /// The menu of a target.
+    pub fn choices(&self, target: Target) -> Vec<Choice> {
+        match target {
+            Target::Broker(id) => self.broker_choices(id),
+            Target::Client(pid) => self.client_choices(pid, None),
+            Target::Actor(index) => match self.running_pid(index) {
+                Some(pid) => self.client_choices(pid, self.snapshot.actors[index].is_paused.then_some(true)),
+                None => self.start_choices(index),
+            },
+            Target::Link(from, to) => vec![self.link_choice(from, to)],
+        }
+    }
+
+    fn broker_choices(&self, id: i32) -> Vec<Choice> {
+        let brokers = &self.snapshot.brokers;
+        let Some((_, pid)) = self.snapshot.broker_pids.iter().find(|(broker, _)| *broker == id) else {
+            return vec![run(msg!(selection_restart), format!("fault start {id}"))];
+        };
+        let mut choices = signals(*pid, Some(brokers.iter().any(|it| it.id == id && it.state == NodeState::Paused)));
+        let others = brokers.iter().map(|broker| broker.id).filter(|other| *other != id).take(MAX_LINKS);
+        choices.extend(others.map(Some).chain([None]).map(|other| self.link_choice(id, other)));
+        choices
+    }
+
+    fn link_choice(&self, from: i32, to: Option<i32>) -> Choice {
+        let snapshot = &self.snapshot;
+        let nodes =
+            distinct(snapshot.brokers.iter().map(|it| it.id).chain(snapshot.controllers.iter().map(|it| it.id)));
+        match (to, LinkState::between(&snapshot.links, from, to.unwrap_or(laptop_end(&nodes))).is_healthy()) {
+            (Some(id), true) => run(msg!(selection_cut, id), format!("fault link {from} {id} cut")),
+            (Some(id), false) => run(msg!(selection_heal, id), format!("fault link {from} {id} heal")),
+            (None, true) => run(msg!(selection_cut_clients), format!("fault link {from} clients cut")),
+            (None, false) => run(msg!(selection_heal_clients), format!("fault link {from} clients heal")),
+        }
+    }
+
+    fn client_choices(&self, pid: u32, is_paused: Option<bool>) -> Vec<Choice> {
+        let send = self.send_record(pid).map(|operation| Choice { label: msg!(selection_send).to_owned(), operation });
+        let mut choices = Vec::from_iter(send);
+        if self.is_own_sandbox() && self.snapshot.clients.iter().any(|it| it.pid == pid && it.producer.is_some()) {
+            choices.push(Choice { label: msg!(selection_follow).to_owned(), operation: Operation::Follow(Some(pid)) });
+        }
+        choices.extend(signals(pid, is_paused));
+        choices
+    }
+
+    /// The line for a console producer that reads plain values from its terminal.
+    pub(in crate::state) fn send_record(&self, pid: u32) -> Option<Operation> {
+        let client = self.snapshot.clients.iter().find(|client| client.pid == pid)?;
+        let terminal = client.terminal? as usize;
+        let running = self.terminals.all.get(terminal)?.queue.running()?;
+        let is_plain =
+            ottla_prose::tool(&client.command) == "kafka-console-producer" && !client.command.contains("parse.");
+        let line = msg!(selection_record, number = self.unused_number());
+        (running.reads && is_plain).then_some(Operation::Type { terminal, line })
+    }
+
+    fn unused_number(&self) -> u64 {
+        let partitions = self.snapshot.clients.iter().flat_map(|it| &it.producer).flat_map(|it| &it.partitions);
+        let sent = self.snapshot.ledger.acknowledged + partitions.map(|row| row.waiting + row.in_flight).sum::<u64>();
+        // A record whose request failed may be in a log too.
+        let is_stored = |number: &u64| {
+            let line = msg!(selection_record, number = *number);
+            let logs = self.snapshot.brokers.iter().flat_map(|broker| &broker.replicas);
+            logs.flat_map(|log| log.cells.iter()).any(|cell| cell.value.as_deref() == Some(&line))
+        };
+        (FIRST_NUMBER + sent..u64::MAX).find(|number| !is_stored(number)).unwrap_or_default()
+    }
+
+    /// The commands that the open puzzle offers for an actor.
+    fn puzzle_starts(&self, index: usize) -> impl Iterator<Item = &ActorStart> {
+        let starts = self.staging.steps.get(self.step()).into_iter().flat_map(|step| step.puzzle.iter().flatten());
+        starts.filter(move |start| self.staging.actors.get(index).is_some_and(|actor| actor.name == start.actor))
+    }
+
+    fn has_run(&self, index: usize) -> bool {
+        self.snapshot.actors.get(index).is_some_and(|card| !card.pids.is_empty())
+    }
+
+    fn start_actor(&self, index: usize, command: String) -> Operation {
+        let terminal = self.staging.actors.get(index).and_then(|actor| actor.terminal);
+        Operation::Run { command, terminal: terminal.map(|number| number as usize - 1) }
+    }
+
+    fn numbered(&self, start: &ActorStart) -> String {
+        start.run.replace("%{n}", &self.unused_number().to_string())
+    }
+
+    fn start_choices(&self, index: usize) -> Vec<Choice> {
+        let default = if self.has_run(index) { msg!(selection_restart) } else { msg!(selection_start) };
+        let choice = |label: Option<&str>, command| Choice {
+            label: label.unwrap_or(default).to_owned(),
+            operation: self.start_actor(index, command),
+        };
+        let mut choices =
+            Vec::from_iter(self.puzzle_starts(index).map(|it| choice(it.label.as_deref(), self.numbered(it))));
+        if choices.is_empty() {
+            let command = self.start_task(index).or_else(|| self.snapshot.actors.get(index)?.command.clone());
+            choices.extend(command.map(|command| choice(None, command)));
+        }
+        choices
+    }
+
+    /// The open task's command, if that task is to start this actor from the diagram.
+    fn start_task(&self, index: usize) -> Option<String> {
+        let number = self.status.task.as_ref()?.number;
+        let piece = self.open_step()?.pieces.iter().find(|piece| piece.is_task() && piece.number == number)?;
+        let Block::Find { terminal, command, .. } = &piece.block else { return None };
+        let is_in_diagram = self.staging.tasks.get(number as usize)?.is_in_diagram && !self.is_at_puzzle();
+        (is_in_diagram && self.staging.actors.get(index)?.terminal == Some(terminal + 1)).then(|| command.clone())
+    }
+
+    /// The dock's offer to start the open puzzle's main actor, while that is not running.
+    pub fn puzzle_start(&self) -> Option<Choice> {
+        (0..self.snapshot.actors.len()).filter(|index| self.running_pid(*index).is_none()).find_map(|index| {
+            let start = self.puzzle_starts(index).find(|start| start.label.is_none())?;
+            let name = &start.actor;
+            let label = if self.has_run(index) { msg!(puzzle_restart, name) } else { msg!(puzzle_start, name) };
+            Some(Choice { label, operation: self.start_actor(index, self.numbered(start)) })
+        })
+    }
+}

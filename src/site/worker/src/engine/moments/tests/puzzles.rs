@@ -1,0 +1,84 @@
+//! Acts on the diagram at a moment, as a learner does in a puzzle.
+
+use super::*;
+use ottla_view::messages::{AttemptRequest, Recovery, StepPhase};
+
+const BILLING: &str = "order-processor --commit each";
+
+/// Chooses an action as the page does: it holds time, types in a terminal that it may have to open, and lets go.
+fn act(page: &mut Page, terminal: u32, line: &str) {
+    page.send(MomentRequest::HoldMoment(true));
+    let shown_us = page.view.now_us;
+    (0..20).for_each(|_| page.tick());
+    assert_eq!(page.engine.lab.now().as_micros(), shown_us);
+    page.type_line(terminal, line);
+    page.send(LessonRequest::Begin { step: page.engine.step_verdict().step });
+    page.send(MomentRequest::HoldMoment(false));
+    page.tick();
+}
+
+#[test]
+fn a_crash_repeats_a_charge_only_at_the_moment_of_that_charge() {
+    for (index, is_rewound) in (0..6).flat_map(|index| [(index, false), (index, true)]) {
+        let mut page = Page::at_step(&lesson("at-least-once"), 0);
+        act(&mut page, 0, BILLING);
+        if is_rewound {
+            page.send(MomentRequest::SkipMoments);
+        }
+        page.send(MomentRequest::ShowMoment(index));
+        let (caption, shown_us) = (moment(&page.view).caption.clone(), page.view.now_us);
+        let crash = format!("kill -9 {}", page.view.actors[1].pids[0]);
+        act(&mut page, 2, &crash);
+        assert!(moment(&page.view).caption.contains("**crashes**"), "{caption}");
+        assert_eq!((page.view.now_us, page.view.actors[1].exit), (shown_us, Some(137)), "{caption}");
+        page.run(0, BILLING);
+        let verdict = page.engine.step_verdict();
+        assert_eq!(caption.contains("**charges**"), index == 2 || index == 4);
+        match caption.contains("**charges**") {
+            true => assert!(verdict.phase.is_done(), "{caption}"),
+            false => assert_eq!((verdict.phase, verdict.recovery), (StepPhase::Refused, Some(Recovery::RestartStep))),
+        }
+    }
+}
+
+#[test]
+fn a_selection_completes_the_moment_whose_message_is_travelling() {
+    let mut page = Page::at_step(&lesson("at-least-once"), 0);
+    page.type_line(0, BILLING);
+    page.tick_until(|page| moment(&page.view).caption.contains("**charges**"));
+    let charges = |page: &Page| page.engine.lab.order_ledger().unwrap().entries().len();
+    assert_eq!(charges(&page), 0);
+    page.send(MomentRequest::HoldMoment(true));
+    assert_eq!(charges(&page), 1);
+}
+
+#[test]
+fn a_puzzle_opens_directly_and_is_neither_rehearsed_nor_overdue() {
+    let mut page = Page::at_step(&lesson("min-isr"), 0);
+    page.send(AttemptRequest::OpenPuzzle);
+    // The solution cannot work without broker 1, but the learner's own route can.
+    page.run(1, "fault kill 1");
+    page.send(ClockRequest::Advance { ms: 60_000 });
+    assert!(matches!(page.engine.rehearse(&mut Vec::new()), ottla_lesson::Rehearsed::Nothing));
+    let verdict = page.engine.step_verdict();
+    assert_eq!((verdict.step, verdict.phase, verdict.recovery), (1, StepPhase::Task, None));
+    page.run(1, "fault stop 3");
+    page.run(0, "tea");
+    assert!(page.engine.step_verdict().phase.is_done());
+}
+
+#[test]
+fn a_followed_record_has_the_moments_of_one_partition_and_one_offset() {
+    let mut page = Page::at_step(&lesson("groups"), 1);
+    let mut filter = MomentFilter::new(&["produce", "replication", "fetch"].map(str::to_owned), &[]);
+    filter.producer = page.view.clients.iter().find(|client| client.producer.is_some()).map(|client| client.pid);
+    page.send(MomentRequest::WatchMoments { filter, is_manual: true });
+    page.tick();
+    let messages = Vec::from_iter(page.engine.pacer.moments.iter().flat_map(|moment| &moment.messages));
+    let mut labels = Vec::from_iter(messages.iter().filter_map(|message| message.label.split(' ').next()));
+    labels.sort_unstable();
+    assert_eq!(labels, ["Ack", "Fetch", "Fetch", "Produce", "Records", "Records", "Records"]);
+    assert!(messages.iter().all(|message| message.partition == moment(&page.view).partition));
+    let mut records = messages.iter().flat_map(|message| &message.records);
+    assert!(records.all(|record| record.value == messages[0].records[0].value));
+}

@@ -1,0 +1,119 @@
+// Acting on the diagram, the puzzles that are solved there, and the end of Basics.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { dockButton } from './controls.mjs';
+import { learn } from './learner.mjs';
+import { showMoment } from './moments.mjs';
+import { choose } from './selection.mjs';
+import { ONLY_WHOLE, open, settles, shot, useSite, violations } from './site.mjs';
+import { saved } from './stored.mjs';
+
+useSite();
+
+const LAPTOP = { viewport: { width: 1366, height: 650 } };
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+
+const isSolved = (page) => page.locator('.dock', { hasText: 'Puzzle solved' }).waitFor();
+const enter = (page, name) => dockButton(page, name).and(page.locator(':not([aria-disabled=true])')).press('Enter');
+const hasGoal = (page) => page.locator('.dock', { hasText: 'Goal:' }).waitFor();
+
+async function skipMoments(page) {
+  await showMoment(page, 1);
+  await page.getByRole('button', { name: 'Skip the moments' }).click();
+}
+
+test('a crash by keyboard takes effect at the moment shown, and a miss is tried again', async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/at-least-once/puzzle', ...LAPTOP });
+  await enter(page, 'Start Billing');
+  await skipMoments(page);
+  await page.locator('.advice', { hasText: 'Every order was charged once' }).waitFor();
+  await enter(page, 'Try again');
+  await enter(page, 'Start Billing');
+  await showMoment(page, 1);
+  for (let next = 2; !(await page.locator('.moment-caption[aria-live]').innerText()).includes('charges'); next += 1) await showMoment(page, next);
+
+  const billing = page.locator('.stage').getByRole('button', { name: /^Billing/ }).first();
+  await billing.press('Enter');
+  await page.locator('.popover :focus').waitFor();
+  assert.deepEqual(await violations(page), []);
+  await page.keyboard.press('Escape');
+  await billing.and(page.locator(':focus')).press('Enter');
+  await page.locator('.popover :focus', { hasText: 'Crash' }).press('Enter');
+  await page.locator('.terminal-command', { hasText: /kill -9 \d+/ }).waitFor();
+  await skipMoments(page);
+  await enter(page, 'Restart Billing');
+  await skipMoments(page);
+  await isSolved(page);
+  await saved(page, 'at-least-once');
+  await page.reload();
+  await isSolved(page);
+  assert.deepEqual(errors, []);
+});
+
+test('a link opens a later step\'s puzzle, which is solved by touch', async (t) => {
+  const { page, errors } = await open(t, { path: '#/lesson/acks/puzzle', ...PHONE });
+  await hasGoal(page);
+  await choose(page, 'Link between brokers 2 and 1', 'Cut link to broker 1', 'tap');
+  await choose(page, /^1 Leader/, 'Cut link to broker 3', 'tap');
+  await choose(page, /^Tipping app/, 'Send a record', 'tap');
+  await skipMoments(page);
+  await choose(page, /^1 Leader/, 'Crash', 'tap');
+  await skipMoments(page);
+  await isSolved(page);
+  await shot(page, 'puzzle-phone');
+  await page.getByRole('button', { name: 'Take this lesson from step 1' }).tap();
+  await dockButton(page, /^Run in terminal 1/).waitFor();
+  assert.deepEqual([...await violations(page), ...errors], []);
+});
+
+test('the front page opens each of the five puzzles', ONLY_WHOLE, async (t) => {
+  const { page, errors, url } = await open(t, { path: '', ready: false, ...LAPTOP });
+  const goals = new Set();
+  for (let idea = 0; idea < 5; idea += 1) {
+    await page.goto(url);
+    await page.getByRole('link', { name: /^Solve the puzzle/ }).nth(idea).click();
+    goals.add(await page.locator('.dock-task', { hasText: 'Goal:' }).innerText());
+  }
+  assert.equal(goals.size, 5);
+  assert.deepEqual(errors, []);
+});
+
+test('the sandbox follows a record, and shows a crashed broker', async (t) => {
+  const { page, errors } = await open(t, { path: '#/sandbox', ...LAPTOP });
+  await page.locator('#dock-button').click();
+  await page.locator('.stage .is-writer').click();
+  await page.getByRole('button', { name: 'Follow its next record' }).click();
+  await showMoment(page, 1);
+  await page.locator('.stage .message', { hasText: 'Produce' }).waitFor();
+  await page.getByRole('button', { name: 'Stop following' }).click();
+  await choose(page, /^Broker 2/, 'Crash');
+  await choose(page, 'Broker 2 down', 'Restart');
+  await page.getByRole('button', { name: 'Broker 2 running' }).waitFor();
+  assert.deepEqual([...await violations(page), ...errors], []);
+});
+
+test('a crashed leader has no high watermark, as its disk has only an older one', ONLY_WHOLE, async (t) => {
+  const { page } = await open(t, { path: '#/lesson/high-watermark', ...LAPTOP });
+  await learn(page, { until: 'Find the high watermark' });
+  await page.locator('.stage .boundary').waitFor({ state: 'attached' });
+  await choose(page, /Broker 1/, 'Crash');
+  await page.locator('.stage:not(:has(.boundary)) .copy-name', { hasText: /Broker 1.*Leader.*down/ }).waitFor();
+});
+
+test('Basics stays complete with the progress of earlier lessons, and ends with a download and a sheet', async (t) => {
+  const ids = 'first-records log-between partitions offsets order keys groups committed rebalance replicas high-watermark isr acks min-isr at-most-once at-least-once challenge-basics';
+  const lessons = Object.fromEntries(ids.split(' ').map((id) => [id, { done: true, reached: 2, step: 3, revision: 1 }]));
+  const prepare = (page) => page.addInitScript((text) => { localStorage['ottla-progress'] ??= text; }, JSON.stringify({ lessons }));
+  const { page, errors, url } = await open(t, { path: '#/lesson/min-isr/puzzle', prepare, ...LAPTOP });
+  await hasGoal(page);
+  await saved(page, 'min-isr');
+  await page.goto(url);
+  await settles(page, () => page.locator('#course').getByRole('link', { name: /(Completed|Solved)$/ }).count(), 17);
+  await page.getByRole('link', { name: 'on your own machine' }).click();
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name: /^Download/ }).click()]);
+  assert.equal(await download.failure(), null);
+  assert.deepEqual(await violations(page), []);
+  await page.emulateMedia({ media: 'print' });
+  assert.deepEqual(await page.getByRole('heading').allInnerTexts(), ['Kafka command sheet', 'To lose no record']);
+  assert.deepEqual(errors, []);
+});
