@@ -40,7 +40,7 @@ async function measure(page) {
   const [count, moves] = [await page.locator('.moment-number').count(), []];
   for (let round = 0; round < ROUNDS; round += 1) {
     for (const name of ['Next moment', 'Previous moment']) {
-      for (let moment = 1; moment < count; moment += 1) moves.push(await page.getByRole('button', { name }).evaluate(move));
+      for (let moment = 1; moment < count; moment += 1) moves.push(await page.locator('.moments').getByRole('button', { name }).evaluate(move));
     }
   }
   const lengths = await page.getByRole('button', { name: 'Replay the moments' }).evaluate(frames);

@@ -26,7 +26,7 @@ export async function visitMoments(page, see) {
     await see(number);
   }
   if (count === 0) return;
-  await page.getByRole('button', { name: 'Next moment' }).click();
+  await page.locator('.moments').getByRole('button', { name: 'Next moment' }).click();
   await page.locator('#dock-button[data-purpose="next"]').waitFor();
 }
 

@@ -53,16 +53,23 @@ test('with reduced motion the moments are stills, and the result waits for the l
 });
 
 test('moments play by themselves with the terminal, and typing does not wait for them', async (t) => {
-  const { page, errors } = await open(t, { path: '#/lesson/at-least-once', ...LAPTOP });
+  const { page, errors } = await open(t, { path: '#/lesson/at-most-once', ...LAPTOP });
+  await learn(page, { until: 'Charge the missing orders' });
+  await page.locator('#dock-blank').fill('2');
+  await dockButton(page, /^Run/).click();
   await page.locator('[data-server="coordinator"]').waitFor();
-  await dockButton(page, 'Start Billing').click();
+  await dockButton(page, /order-processor/).click();
   await page.locator('.moments[data-moment="2"]').waitFor();
   await showMoment(page, 2);
   await applied(page);
   assert.doesNotMatch(await page.locator('.terminal.is-current').innerText(), /booked/);
-  await type(page, 2, 'sleep 0.1; echo $((6 * 7))-typed');
-  await sees(page, 2, /42-typed/);
-  await dockButton(page, 'Try again').waitFor();
+  await type(page, 3, 'sleep 0.1; echo $((6 * 7))-typed');
+  await sees(page, 3, /42-typed/);
+  await dockButton(page, /^Next/).waitFor();
+
+  await page.getByRole('button', { name: 'Replay the moments' }).click();
+  await page.locator('.message', { hasText: 'Charge' }).waitFor();
+  await dockButton(page, /^Next/).waitFor();
   assert.deepEqual(errors, []);
 });
 

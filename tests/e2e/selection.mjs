@@ -9,5 +9,5 @@
  */
 export async function choose(page, target, item, press = 'click') {
   await page.locator('.stage, .broker-list').getByRole('button', { name: target }).first()[press]();
-  await page.locator('.popover').getByRole('button', { name: item, exact: true })[press]();
+  await page.locator('.popover').getByRole('button', { name: item })[press]();
 }

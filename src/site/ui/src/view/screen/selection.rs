@@ -27,9 +27,9 @@ pub fn menu(state: &State, dispatch: &Callback<Action>) -> Html {
     let button = |Choice { label, operation }: Choice| {
         let command = if let Operation::Run { command, .. } = &operation { Some(command.clone()) } else { None };
         html! {
-            <button type="button" class="menu-item" aria-label={label.clone()} disabled={command.is_some() && !has_terminal}
+            <button type="button" class="menu-item" disabled={command.is_some() && !has_terminal}
                 onclick={dispatch.reform(move |_| Action::Operate(operation.clone()))}>
-                <span>{ label }</span>
+                <span>{ label }</span>{ " " }
                 if let Some(command) = command.filter(|command| command.len() <= MAX_COMMAND_BYTES) { <small translate="no">{ command }</small> }
             </button>
         }

@@ -211,7 +211,12 @@ pub fn external_effects(cx: &SceneContext<'_>) -> Html {
         false => msg!(diagram_processor_ledger, from),
     };
     let part = |topic: &TopicRow| {
-        let programs = cx.consumers(&topic.name).into_iter().filter(|client| cx.needs_own_card(client));
+        // These tools only print, and a card here would say that they write to the service.
+        let prints = |command: &str| matches!(ottla_prose::tool(command), "kafka-console-consumer" | "kcat");
+        let programs = cx
+            .consumers(&topic.name)
+            .into_iter()
+            .filter(|client| cx.needs_own_card(client) && !prints(&client.command));
         let ledger = cx.snapshot.order_ledger.as_ref().map(|ledger| {
             let rows = topic.partitions.iter().map(|row| bookings_lane(cx, &topic.name, row)).collect();
             let skipped = |row: &PartitionRow| {
