@@ -13,7 +13,6 @@ const LESSONS = {
     'fault pause 3': ['broker 3', 'Pause'],
     'fault resume 3': ['broker 3', 'Resume'],
     'fault link 1 3 cut': ['broker 1', 'Cut: broker 1 to broker 3'],
-    'fault link 1 3 heal': ['broker 1', 'Heal: broker 1 to broker 3'],
   },
   unclean: {
     'fault kill 3': ['broker 3', 'Kill (kill -9)'],

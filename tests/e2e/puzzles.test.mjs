@@ -38,8 +38,9 @@ test('a crash by keyboard takes effect at the moment shown, and a miss is tried 
   assert.deepEqual(await violations(page), []);
   await page.keyboard.press('Escape');
   await billing.and(page.locator(':focus')).press('Enter');
-  await page.locator('.popover :focus', { hasText: 'Crash' }).press('Enter');
-  await page.locator('.terminal-command', { hasText: /kill -9 \d+/ }).waitFor();
+  await page.locator('.popover :focus').press('ArrowDown');
+  await page.locator('.popover button:focus', { hasText: 'Crash' }).press('Enter');
+  await page.locator('.terminal.is-current', { hasText: /kill -9 \d+/ }).waitFor();
   await skipMoments(page);
   await enter(page, 'Restart Billing');
   await skipMoments(page);
@@ -76,6 +77,15 @@ test('the front page opens each of the five puzzles', ONLY_WHOLE, async (t) => {
   }
   assert.equal(goals.size, 5);
   assert.deepEqual(errors, []);
+});
+
+test('a crashed consumer of the setup is explained, and restarts under its own name', ONLY_WHOLE, async (t) => {
+  const { page } = await open(t, { path: '#/lesson/rebalance/puzzle', ...LAPTOP });
+  await choose(page, /^Consumer B/, 'Crash');
+  await skipMoments(page);
+  await page.locator('.advice', { hasText: 'stays a member for 45 seconds' }).waitFor();
+  await choose(page, /^Consumer B/, 'Restart');
+  await page.locator('.moment-caption[aria-live]', { hasText: 'Consumer B asks to join' }).waitFor();
 });
 
 test('the sandbox follows a record, and shows a crashed broker', async (t) => {

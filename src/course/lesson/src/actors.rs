@@ -45,6 +45,11 @@ fn is_misplaced_attempt(run: &ProgramRun, open: &Task, tasks: &[Task]) -> bool {
     open.code().is_none() && own.is_some_and(|own| shared_words(open) > own)
 }
 
+/// In a puzzle, the learner may restart an actor of the setup, which has no terminal or task of its own.
+fn can_restart(actor: &Actor, open: Option<&Task>) -> bool {
+    actor.terminal.is_none() && open.is_some_and(|task| task.check.is_puzzle())
+}
+
 /// The programs that the learner started, each with its action.
 fn program_runs(lab: &Lab) -> OrderedMap<Pid, (ActionId, &ProgramRun)> {
     let runs = lab.actions_after(ActionId::default()).filter_map(|(id, action)| match action {
@@ -113,7 +118,9 @@ pub(crate) fn cards(actors: &[Actor], tasks: &[Task], progress: &Progress, lab: 
             let mut later = runs.values().filter(|(_, other)| other.terminal == terminal);
             later.find_map(|(_, other)| actor_by_line.get(&other.line?).copied().flatten().filter(fits))
         };
-        if let Some(actor) = by_task.or_else(by_terminal).or_else(by_words).or_else(by_later_task) {
+        let open = || progress.task_at(tasks, runs.get(&command.pid)?.0);
+        let restarted = by_words().filter(|actor| can_restart(&actors[*actor], open()));
+        if let Some(actor) = restarted.or(by_task).or_else(by_terminal).or_else(by_words).or_else(by_later_task) {
             let (terminal, exit) = (run.map(|run| run.terminal), command.ended.map(|(_, status)| status));
             players[actor].retain(|earlier| earlier.pid != command.pid);
             let (pid, has_done_task) = (command.pid, by_task.is_some());
