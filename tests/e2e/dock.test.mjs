@@ -153,7 +153,8 @@ test('with a keyboard, the first lesson needs Enter for each task, and few other
   await tabTo('#dock-button');
   assert.ok(tabs <= 16, `${tabs} presses of Tab lead to Run`);
   tabs = 0;
-  const ready = page.locator('#dock-button:not([aria-disabled], [data-purpose="skip"])');
+  // With reduced motion, a moment stays until it is skipped.
+  const ready = page.locator('#dock-button:not([aria-disabled]):is(:not([data-purpose="skip"]), body:has([data-moment]) *)');
   const state = () => page.evaluate(() => [document.querySelector('.dock').dataset.done, document.querySelector('#dock-button').outerHTML].join());
   while (await ready.getAttribute('data-purpose') !== 'leave') {
     assert.ok(await isFocused('#dock-button'), 'the button keeps the focus');

@@ -139,7 +139,7 @@ const SIZES = {
 test('the headings of a figure with 33 columns do not overlap', ONLY_WHOLE, async (t) => {
   const prepare = (page) => page.route('**/lessons/offsets*.json', async (route) => {
     const lesson = await (await route.fetch()).text();
-    await route.fulfill({ contentType: 'application/json', body: lesson.replaceAll('--count 9 --rate 3', '--count 99 --rate 0') });
+    await route.fulfill({ contentType: 'application/json', body: lesson.replaceAll('--count 9 --rate 3', '--count 96 --rate 0') });
   });
   const { page } = await openExperiment(t, 'offsets', { prepare });
   for (const [name, { viewport }] of Object.entries(SIZES)) {
