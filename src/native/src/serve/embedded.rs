@@ -47,6 +47,11 @@ impl EmbeddedServer {
         self.server.registry.as_ref().map(|registry| registry.port())
     }
 
+    /// Whether a connection belongs to a TCP client, and has not been disconnected.
+    pub fn has_client(&self, connection: ConnectionId) -> bool {
+        self.server.has_client(connection)
+    }
+
     /// Sends a response to its client.
     pub fn respond(&self, connection: ConnectionId, frame: Bytes) {
         self.server.respond(connection, frame);

@@ -193,6 +193,10 @@ impl Server {
         }
     }
 
+    pub(super) fn has_client(&self, connection: ConnectionId) -> bool {
+        self.connections.contains_key(&connection)
+    }
+
     pub(super) fn respond(&self, connection: ConnectionId, frame: Bytes) {
         if let Some(client) = self.connections.get(&connection) {
             client.send(frame);

@@ -134,7 +134,7 @@ impl Run<'_> {
 
     fn close(&mut self, connection: ConnectionId) {
         self.gate.discard(connection);
-        self.seen.on_close(connection);
+        self.seen.on_close(connection, self.cluster.server.has_client(connection));
         self.cluster.server.disconnect(connection);
     }
 

@@ -187,8 +187,10 @@ impl Observer {
         }
     }
 
-    pub fn on_close(&mut self, connection: ConnectionId) {
-        self.clients.has_closed_without_request |= !self.clients.open.remove(&connection);
+    /// `is_client` is false for the test's own connections, which say nothing about the application.
+    pub fn on_close(&mut self, connection: ConnectionId, is_client: bool) {
+        let has_sent_request = self.clients.open.remove(&connection);
+        self.clients.has_closed_without_request |= is_client && !has_sent_request;
         self.offsets.on_close(connection);
         self.pending.retain(|(other, _), _| *other != connection);
     }
