@@ -5,7 +5,6 @@ import { test } from 'node:test';
 import { dockButton, predict } from './controls.mjs';
 import { learn } from './learner.mjs';
 import { produceDuringPause, showMoment } from './moments.mjs';
-import { choose } from './selection.mjs';
 import { open, useSite } from './site.mjs';
 
 const MAX_MOVE_MS = 100;
@@ -40,7 +39,7 @@ async function measure(page) {
   const [count, moves] = [await page.locator('.moment-number').count(), []];
   for (let round = 0; round < ROUNDS; round += 1) {
     for (const name of ['Next moment', 'Previous moment']) {
-      for (let moment = 1; moment < count; moment += 1) moves.push(await page.locator('.moments').getByRole('button', { name }).evaluate(move));
+      for (let moment = 1; moment < count; moment += 1) moves.push(await page.getByRole('button', { name }).evaluate(move));
     }
   }
   const lengths = await page.getByRole('button', { name: 'Replay the moments' }).evaluate(frames);
@@ -58,17 +57,13 @@ test('an idle cluster', async (t) => {
   await measure(page);
 });
 
-test('the busy cluster of rebalance', async (t) => {
-  const { page } = await open(t, { path: '#/lesson/rebalance', viewport });
-  await choose(page, /^Consumer C/, 'Start in the group eager');
-  await measure(page);
-});
-
-test('the busy cluster of batching', async (t) => {
-  const { page } = await open(t, { path: '#/lesson/batching', viewport });
-  await learn(page, { until: 'Increase linger.ms' });
-  await predict(page, 'About 5');
-  await page.locator('#dock-button').click();
-  await dockButton(page, /^Stop the running program/).click();
-  await measure(page);
-});
+for (const [lesson, until, answer] of [['rebalance', 'Rebalance cooperatively', 'None'], ['batching', 'Increase linger.ms', 'About 5']]) {
+  test(`the busy cluster of ${lesson}`, async (t) => {
+    const { page } = await open(t, { path: `#/lesson/${lesson}`, viewport });
+    await learn(page, { until });
+    await predict(page, answer);
+    await page.locator('#dock-button').click();
+    if (lesson === 'batching') await dockButton(page, /^Stop the running program/).click();
+    await measure(page);
+  });
+}
