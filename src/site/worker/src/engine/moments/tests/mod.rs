@@ -14,7 +14,7 @@ fn played(text: &str) -> Vec<Vec<ottla_view::DiagramView>> {
 }
 
 fn lesson(id: &str) -> String {
-    std::fs::read_to_string(format!("{}/../../../lessons/{id}.md", env!("CARGO_MANIFEST_DIR"))).unwrap()
+    ottla_lesson::lesson_text(id).unwrap().to_owned()
 }
 
 fn moment(view: &ottla_view::DiagramView) -> &MomentsView {
