@@ -35,7 +35,7 @@ pub struct ActorStart {
     pub actor: String,
     /// Its label in the actor's menu. Without one, it is Start or Restart, and the dock offers it too.
     pub label: Option<String>,
-    /// The command. `%{n}` is a number that no acknowledged record has had.
+    /// The command. `%{n}` is 100 plus the number of records sent.
     pub run: String,
 }
 

@@ -2,10 +2,7 @@
 
 use super::readings::Reading;
 use ottla_collections::OrderedSet;
-use ottla_lab::{AssignmentSpan, Behavior, Command, MemberEvent};
-
-/// A consumer's process, and what it did.
-type Consumer<'a> = (&'a Command, &'a Behavior);
+use ottla_lab::{AssignmentSpan, Behavior, MemberEvent};
 
 fn group_of(behavior: &Behavior) -> Option<&str> {
     let (_, group) = behavior.consumer.as_ref()?.settings.iter().find(|(name, _)| *name == "group.id")?;
@@ -64,13 +61,9 @@ impl Reading<'_> {
 
     /// The first record that a group has not processed, and that one of its consumers started beyond after another had exited.
     pub(super) fn missed_record(self) -> Option<String> {
-        let activity = self.facts.activity;
-        let all = activity.commands().iter().filter_map(|command| Some((command, activity.behavior(command.pid)?)));
-        self.missed_by(&Vec::from_iter(all.filter(|(_, behavior)| group_of(behavior) == Some(self.args.group))))
-    }
-
-    fn missed_by(self, consumers: &[Consumer<'_>]) -> Option<String> {
         let (activity, topic) = (self.facts.activity, self.args.topic);
+        let all = activity.commands().iter().filter_map(|command| Some((command, activity.behavior(command.pid)?)));
+        let consumers = Vec::from_iter(all.filter(|(_, behavior)| group_of(behavior) == Some(self.args.group)));
         let (first_command, first) = consumers.first()?;
         // For `order-processor`, receiving a record is not yet processing it.
         let mut processed = self.facts.offsets_in_ledger(topic, Some(self.args.group));
