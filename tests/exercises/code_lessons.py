@@ -12,6 +12,7 @@ INDEX = ["--reset", ": > search.jsonl", "--results", "cut -d'\"' -f8 search.json
 EXACTLY_ONCE = ["--guarantee", "exactly-once"]
 # The options of `ottla test` for each consumer.
 CONSUMERS = {
+    "at-most-once/Billing": ["--input", "orders", *LEDGER],
     "python-commit/Billing": ["--input", "orders", *LEDGER],
     "python-consumer/Billing": ["--input", "orders", *LEDGER],
     "python-dead-letters/Billing": ["--input", "orders", *LEDGER, *EXACTLY_ONCE],

@@ -33,7 +33,7 @@ code-download-failed = The download failed. Check your connection and try again.
 
 ## The program's status
 
-code-read-only = Read-only. Java does not run in the lab. Choose Python to edit and run.
+code-read-only = This is the finished program in Java, which does not run in the lab. Choose Python to edit and run.
 code-running = Running
 code-running-earlier = Running an earlier version
 code-blocked = { $count ->

@@ -202,7 +202,7 @@ moment-notified = { $clients } { $count ->
     [one] learns of the change from the response to its regular **heartbeat**.
    *[other] learn of the change from the responses to their regular **heartbeats**.
 }
-moment-wait-rejoin = The coordinator waits for the other members. Each learns of the change with its next heartbeat, a regular request.
+moment-wait-rejoin = The coordinator waits until each member joins again or times out. A running one learns of the change by its heartbeat.
 moment-rejoined = { $clients } { $count ->
     [one] **joins again**.
    *[other] **join again**.

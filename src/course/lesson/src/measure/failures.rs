@@ -23,7 +23,11 @@ impl Reading<'_> {
                 let mut changes = activity.partition_steps().iter().filter(|change| change.topic == *topic);
                 let known_at = batch.at.plus_millis(crate::predicate::OBSERVATION_DELAY_MS);
                 let change = changes.rfind(|change| change.partition == *partition && change.at <= known_at);
-                let holders = logs.clone().filter(|log| log.log_end_offset > batch.base_offset).count();
+                // A former leader can have another record at the same offset.
+                let holders = logs
+                    .clone()
+                    .filter(|log| log.diverges_at.unwrap_or(log.log_end_offset) > batch.base_offset)
+                    .count();
                 if holders == 1 && change.is_some_and(|change| change.after.isr.len() == 1) {
                     count += batch.records;
                 }

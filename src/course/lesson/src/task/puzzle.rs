@@ -11,12 +11,24 @@ impl Task {
             return met(last.map_or(attempts.opened, |(id, _)| id));
         }
         // The solution may pass through the state of a miss.
-        if self.was_typed(attempts.lab, attempts.opened) {
+        if self.has_only_solution(attempts) {
             return running();
         }
         match self.mistakes.iter().find(|(miss, _)| miss.has_happened(attempts, Role::Any)) {
             Some((_, explanation)) => differs(explanation.clone()),
             None => not_done(None),
         }
+    }
+
+    /// Whether the step began with the solution, and nothing else was typed. After other actions, it is a route like any other.
+    fn has_only_solution(&self, attempts: Attempts<'_>) -> bool {
+        let is_in_solution = |action: &Action| match action {
+            Action::Line(line) => self.text.contains(line.text.trim()),
+            _ => false,
+        };
+        let mut actions = attempts.in_step().map(|(_, action)| action);
+        self.was_typed(attempts.lab, attempts.opened)
+            && actions.next().is_some_and(is_in_solution)
+            && actions.filter(|action| matches!(action, Action::Line(_))).all(is_in_solution)
     }
 }

@@ -82,3 +82,25 @@ fn a_followed_record_has_the_moments_of_one_partition_and_one_offset() {
     let mut records = messages.iter().flat_map(|message| &message.records);
     assert!(records.all(|record| record.value == messages[0].records[0].value));
 }
+
+#[test]
+fn the_command_of_the_solution_can_be_part_of_a_miss() {
+    let mut page = Page::at_step(&lesson("rebalance"), 0);
+    page.run(0, "pkill -9 -f client.id=consumer-b");
+    page.run(1, "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --group eager");
+    assert_eq!(page.engine.step_verdict().phase, StepPhase::Task);
+    // Once the crashed member has expired, the new one gets both partitions of Consumer A.
+    page.send(ClockRequest::Advance { ms: 30_000 });
+    let verdict = page.engine.step_verdict();
+    assert_eq!((verdict.phase, verdict.recovery), (StepPhase::Refused, Some(Recovery::RestartStep)));
+}
+
+#[test]
+fn a_former_leaders_record_at_the_same_offset_is_no_second_replica() {
+    let mut page = Page::at_step(&lesson("min-isr"), 1);
+    page.run(1, "fault link 1 2 cut; fault link 1 3 cut; echo tea | kcat -b localhost:9092 -P -t payments -X acks=1; fault kill 1");
+    page.run(1, "fault stop 3");
+    assert!(!page.engine.step_verdict().phase.is_done());
+    page.run(1, "echo coffee | kcat -b localhost:9093 -P -t payments");
+    assert!(page.engine.step_verdict().phase.is_done());
+}
