@@ -38,6 +38,7 @@ moment-produce-lost = { $client } sends a request, but the **request is lost** o
 moment-ack-leader = With `acks=1`, the leader **acknowledges** offset { $offset } without waiting for its followers.
 moment-ack-all = Every replica in the ISR has offset { $offset }, so the leader **acknowledges** it.
 moment-ack = { $client } receives the **acknowledgement** for offset { $offset }.
+moment-ack-late = The **acknowledgement** for offset { $offset } was already on its way, so { $client } still receives it.
 moment-response-lost = The broker responds, but the **response is lost** on the link. { $client } keeps waiting.
 moment-rejected = Broker { $broker } responds with the **error** `{ $error }`.
 moment-retry-rejected = The retry **fails**: broker { $broker } responds with `{ $error }`.

@@ -4,6 +4,7 @@
 actor-goal = Goal
 actor-not-started = not started
 actor-running = running
+actor-restarted = restarted
 actor-paused = paused
 actor-exited = exited
 actor-crashed = crashed

@@ -78,7 +78,7 @@ diagram-fetches-from = { $count ->
    *[other] fetches from brokers { $brokers } in { $racks }
 }
 diagram-share-consumer = shares all partitions
-diagram-idle = idle: no partition assigned
+diagram-idle = idle: no partition
 diagram-joining = joining
 diagram-position-of = Position of { $name }: the next offset that it fetches
 diagram-committed-offset-of = Committed offset of group { $group }: where the group resumes after a restart

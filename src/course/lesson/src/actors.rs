@@ -6,7 +6,7 @@
 
 use crate::{
     progress::Progress,
-    task::{Task, record_limit},
+    task::{KILLED, Task, record_limit},
 };
 use ottla_collections::OrderedMap;
 use ottla_lab::{Action, ActionId, Behavior, Lab, ProgramRun};
@@ -153,6 +153,8 @@ fn card(actor: &Actor, players: &[Player<'_>], lab: &Lab) -> ActorCard {
     card.pids =
         players.iter().map(|player| player.pid.0).filter(|pid| *pid != newest.pid.0).chain([newest.pid.0]).collect();
     (card.terminal, card.exit) = (newest.terminal, newest.exit);
+    let previous = players.iter().rfind(|player| player.pid.0 < newest.pid.0 && has_role(actor, player.behavior));
+    card.is_restarted = previous.is_some_and(|player| player.exit == Some(KILLED));
     card.is_paused = lab.world().process_info(newest.pid).is_some_and(|info| info.state == ProcessState::Stopped);
     let heartbeats = lab.activity().members().heartbeats().filter(|(_, pid)| card.pids.contains(&pid.0));
     card.heartbeats_us = heartbeats.map(|(at, _)| at.as_micros()).collect();

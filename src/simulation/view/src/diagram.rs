@@ -103,6 +103,9 @@ pub struct ActorCard {
     /// The typed line that would restart it. `None` if that line ran other programs too.
     #[serde(default)]
     pub command: Option<String>,
+    /// Whether it started after the previous program had crashed.
+    #[serde(default)]
+    pub is_restarted: bool,
 }
 
 impl From<LabView> for DiagramView {

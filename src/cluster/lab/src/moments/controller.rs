@@ -22,8 +22,8 @@ impl MomentFinder {
 
     pub(super) fn observe_fact(&mut self, now: Now<'_>, fact: &Fact) {
         match fact {
-            Fact::SessionOver { broker, .. } => {
-                self.add(now, Event::SessionExpired { broker: *broker, change: None }, None);
+            Fact::SessionOver { broker, allowed_ms } => {
+                self.add(now, Event::SessionExpired { broker: *broker, timeout_ms: *allowed_ms, change: None }, None);
             }
             Fact::Decided(decision) => self.observe_decision(now, decision),
             Fact::Log(partition, LogFact::InSync { .. }) => {
@@ -42,7 +42,8 @@ impl MomentFinder {
         for change in &decision.changes {
             let Change::Partition(change) = change else { continue };
             let has_changed = change.leader != change.leader_before || change.isr != change.isr_before;
-            if !has_changed || !self.filter.has_topic(&change.name.topic) {
+            let is_followed = self.filter.partition.as_ref().is_none_or(|name| *name == change.name.to_string());
+            if !has_changed || !is_followed || !self.filter.has_topic(&change.name.topic) {
                 continue;
             }
             self.unannounced.retain(|earlier| earlier.name != change.name);

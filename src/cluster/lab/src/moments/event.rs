@@ -69,6 +69,8 @@ pub(super) enum Event {
         pid: Pid,
         offset: i64,
         acks: Option<i16>,
+        /// Whether the leader has crashed since it responded.
+        is_leader_down: bool,
     },
     ResponseLost(Pid),
     Rejected {
@@ -113,6 +115,7 @@ pub(super) enum Event {
     },
     SessionExpired {
         broker: i32,
+        timeout_ms: u64,
         change: Option<PartitionChange>,
     },
     FollowerRemoved(i32),

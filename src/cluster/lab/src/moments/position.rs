@@ -48,7 +48,9 @@ impl MomentFinder {
     pub(super) fn observe_position(&mut self, now: Now<'_>, frame: &Frame) {
         let Some((pid, broker)) = frame.client_and_broker() else { return };
         let Some(behavior) = now.lab.activity.behavior(pid) else { return };
-        if self.earlier_pids.contains(&pid) || behavior.consumer.is_none() {
+        // A request can arrive after its sender has crashed.
+        let has_exited = now.lab.world.process_info(pid).is_none();
+        if self.earlier_pids.contains(&pid) || behavior.consumer.is_none() || has_exited {
             return;
         }
         if let Some(RequestKind::Fetch(fetch)) = &frame.request {

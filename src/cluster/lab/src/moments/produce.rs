@@ -116,7 +116,8 @@ impl MomentFinder {
             (false, _) => Event::ResponseLost(pid),
             (true, true) => {
                 self.observe_batch_response(now, pid, offset, &message);
-                Event::Acknowledged { pid, offset, acks }
+                let is_leader_down = now.state.replica(broker, partition).is_none();
+                Event::Acknowledged { pid, offset, acks, is_leader_down }
             }
             (true, false) => {
                 message.kind = MessageKind::Error;

@@ -2,7 +2,7 @@
 
 use super::{
     consume::charge_message,
-    event::{Event, Found},
+    event::{Append, Event, Found, Produce},
 };
 
 /// The number of moments that a learner can follow. Only crashes, errors and losses may exceed it.
@@ -32,10 +32,22 @@ pub(super) fn select(mut events: Vec<Found>) -> Vec<Found> {
     }
     while moments.len() > MAX_MOMENTS {
         let optional = moments.iter().enumerate().filter(|(_, found)| found.event.kind().is_some());
-        let Some((index, _)) = optional.max_by_key(|(_, found)| dispensability(&found.event)) else { break };
+        // The outcomes come late, but they are what the earlier events lead to.
+        let last_change =
+            moments.iter().rposition(|found| matches!(found.event, Event::IsrChanged { .. } | Event::Elected { .. }));
+        let is_outcome = |index: usize| Some(index) == last_change || is_duplicate(&moments[index].event);
+        let rank = |(index, found): &(usize, &Found)| (!is_outcome(*index), dispensability(&found.event));
+        let Some((index, _)) = optional.max_by_key(rank) else { break };
         moments.remove(index);
     }
     moments
+}
+
+fn is_duplicate(event: &Event) -> bool {
+    match event {
+        Event::Charged { repeated, .. } => !repeated.is_empty(),
+        _ => matches!(event, Event::Produced(Produce { append: Append::Duplicate, .. })),
+    }
 }
 
 /// The events with the highest value are dropped first, starting with the last one.

@@ -58,6 +58,9 @@ pub fn timer_cards(lab: &Lab, filter: &MomentFilter, names: ClientNames<'_>) -> 
 pub(super) fn expired(found: &Found, names: ClientNames<'_>) -> Option<(Endpoint, Timer)> {
     let (owner, label, timeout_ms) = match found.event {
         Event::TimedOut { pid, timeout_ms } => (Endpoint::Program(pid.0), msg!(timer_request).to_owned(), timeout_ms),
+        Event::SessionExpired { broker, timeout_ms, .. } => {
+            (Endpoint::Controller, msg!(timer_fenced, broker), timeout_ms)
+        }
         Event::MemberExpired { pid, timeout_ms } => {
             let client = pid.map_or_else(|| msg!(timer_member).to_owned(), |pid| name(pid, names));
             (Endpoint::Coordinator, msg!(timer_removed, client), timeout_ms)
@@ -71,7 +74,7 @@ pub(super) fn expired(found: &Found, names: ClientNames<'_>) -> Option<(Endpoint
         _ => return None,
     };
     // The expiry of a periodic timer is no failure.
-    let is_stalled = matches!(found.event, Event::TimedOut { .. } | Event::MemberExpired { .. });
+    let is_stalled = !matches!(found.event, Event::Batch(_) | Event::Compaction(_));
     Some((owner, timer(label, timeout_ms, Some(found.at), is_stalled)))
 }
 
@@ -106,7 +109,7 @@ pub(super) fn silent_brokers(lab: &Lab) -> Vec<i32> {
 fn controller_card(lab: &Lab, filter: &MomentFilter) -> TimerCard {
     let mut card = card(Endpoint::Controller, "", Vec::new());
     let Some(controller) = active_controller(lab) else { return card };
-    if let Some(sessions) = controller.broker_sessions().filter(|_| filter.has(MomentKind::Heartbeats)) {
+    if let Some(sessions) = controller.broker_sessions() {
         let timeout_ms = sessions.session_timeout_ms();
         let session_timer = |(broker, session): (&i32, &BrokerHeartbeat)| {
             let deadline = Some(session.last_contact.plus_millis(timeout_ms));
@@ -118,8 +121,13 @@ fn controller_card(lab: &Lab, filter: &MomentFilter) -> TimerCard {
                 session.fenced || is_silent(lab, *broker),
             )
         };
-        card.setting = "broker.session.timeout.ms".to_owned();
-        card.timers = sessions.brokers().iter().map(session_timer).collect();
+        // A step that is not about heartbeats shows only the timers that it waits for.
+        let (has_all, awaited) = (filter.has(MomentKind::Heartbeats), silent_brokers(lab));
+        let shown = sessions.brokers().iter().filter(|(broker, _)| has_all || awaited.contains(broker));
+        card.timers = shown.map(session_timer).collect();
+        if has_all || sessions.brokers().keys().any(|broker| is_silent(lab, *broker)) {
+            card.setting = "broker.session.timeout.ms".to_owned();
+        }
     }
     // The active controller applies its changes before they are committed.
     let Some(image) = controller.view(lab.now(), 0).and_then(|view| view.active) else { return card };

@@ -13,6 +13,8 @@ const ARCH_HEIGHT: f64 = 26.0;
 const ARCH_PIECES: u8 = 24;
 /// How far a line keeps from the box that it goes around, in CSS pixels.
 const DETOUR: f64 = 7.0;
+/// How far above or below a box a message rests if there is no room beside it, in CSS pixels.
+const CLEARANCE: f64 = 28.0;
 
 type Point = (f64, f64);
 
@@ -58,6 +60,14 @@ impl Wire {
         };
         let start = vec![(x, y), (x.midpoint(rest_of_line[0].0), y)];
         Wire { points: [start, rest_of_line].concat(), rest: 1 }
+    }
+
+    /// A line from the right side of `near` to that of `far`, along `turn_x`. The message rests above or below `near`.
+    pub fn around(near: Area, far: Area, turn_x: f64) -> Wire {
+        let (y, far_y) = (near.middle(), far.middle());
+        let rest_y = if far_y > y { far_y.min(near.bottom + CLEARANCE) } else { far_y.max(near.top - CLEARANCE) };
+        let (start, end) = ((near.right + MARGIN, y), (far.right + MARGIN, far_y));
+        Wire { points: vec![start, (turn_x, y), (turn_x, rest_y), (turn_x, far_y), end], rest: 2 }
     }
 
     /// A line from `near` to the box above or below it. The message rests between the two. With a `row`, the line goes around
@@ -139,6 +149,14 @@ mod tests {
         assert_eq!(Wire::vertical(card, topic, None).points, [(150.0, 41.0), (150.0, 70.0), (150.0, 99.0)]);
         let wire = Wire::vertical(card, topic, Some(area(50.0, 100.0, 40.0)));
         assert_eq!(wire.points[2..], [(407.0, 70.0), (407.0, 120.0), (93.0, 120.0)]);
+    }
+
+    #[test]
+    fn a_message_without_room_beside_its_card_rests_outside_the_card() {
+        let (card, replica) = (area(0.0, 200.0, 300.0), |top| area(10.0, top, 280.0));
+        let rest = |wire: Wire| wire.points[wire.rest];
+        assert_eq!(rest(Wire::around(card, replica(300.0), 310.0)), (310.0, 268.0));
+        assert_eq!(rest(Wire::around(card, replica(0.0), 310.0)), (310.0, 172.0));
     }
 
     #[test]

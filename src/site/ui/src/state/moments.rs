@@ -4,8 +4,8 @@ use super::{Effect, REAL_TIME, State, action::Action, apply::engine};
 use crate::protocol::{HistoryRequest, MomentRequest, WorkerRequest};
 use ottla_view::moments::{MomentFilter, MomentsView};
 
-/// The kinds of event on the way of a record that is followed in the sandbox.
-pub(super) const FOLLOWED_KINDS: [&str; 3] = ["produce", "replication", "fetch"];
+/// The kinds of event on the way of a record that is followed in the sandbox. After a crash, it waits for the controller.
+pub(super) const FOLLOWED_KINDS: [&str; 4] = ["produce", "replication", "fetch", "isr"];
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct MomentsState {

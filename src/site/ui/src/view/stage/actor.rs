@@ -151,6 +151,7 @@ pub fn state_badge(cx: &SceneContext<'_>, actor_view: ActorView<'_>, has_run: bo
             ("", msg!(actor_not_started))
         }
         None if actor_view.card.is_paused => ("is-paused", msg!(actor_paused)),
+        None if actor_view.card.is_restarted => ("is-running", msg!(actor_restarted)),
         None => ("is-running", msg!(actor_running)),
         Some(0 | 130 | 143) => ("", msg!(actor_exited)),
         Some(137) => ("is-bad", msg!(actor_crashed)),

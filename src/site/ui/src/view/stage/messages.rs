@@ -2,7 +2,7 @@
 
 use super::{SceneContext, arrows::area, kit::color};
 use crate::{
-    dom::query_all,
+    dom::{is_narrow, query_all},
     messages::msg,
     model::{tile::Tile, wire::Wire},
 };
@@ -122,6 +122,9 @@ fn route(layer: &Element, near: &Element, far: &Element) -> Option<Wire> {
         return Some(Wire::vertical(near_area, far_area, log_end.map(|end| area(layer, &end))));
     }
     let mut turn_x = area(layer, &around(near, ".part, .parts")?).right - INSET;
+    if near.has_attribute("data-pid") && far.has_attribute("data-copy") && is_narrow() {
+        return Some(Wire::around(near_area, far_area, turn_x));
+    }
     if near.has_attribute("data-pid") && !far.has_attribute("data-copy") {
         turn_x = turn_x.min(near_area.right + (near_area.right - near_area.left) * ROOM_PER_CARD_WIDTH);
     }

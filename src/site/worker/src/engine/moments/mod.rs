@@ -202,8 +202,10 @@ impl Engine {
         if let (Some((owner, timer)), Phase::Read) = (&moment.expired, position.phase)
             && let Some(card) = view.cards.iter_mut().find(|card| card.owner == *owner)
         {
-            card.timers.retain(|_| *owner == Endpoint::Coordinator);
-            card.timers.insert(0, timer.clone());
+            card.timers.retain(|_| matches!(owner, Endpoint::Coordinator | Endpoint::Controller));
+            if card.timers.iter().all(|other| other.label != timer.label) {
+                card.timers.insert(0, timer.clone());
+            }
         }
         if let (Some((owner, note)), Phase::Read) = (&moment.note, position.phase)
             && let Some(card) = view.cards.iter_mut().find(|card| card.owner == *owner)

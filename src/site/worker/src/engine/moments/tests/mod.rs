@@ -120,6 +120,24 @@ fn drawn_deadlines_are_the_engines_after_a_change_of_timeouts() {
 }
 
 #[test]
+fn a_step_without_heartbeats_draws_the_session_timer_of_a_crashed_broker() {
+    let mut page = Page::at_step(&lesson("min-isr"), 1);
+    page.run(1, "fault kill 1");
+    assert_eq!(delay_after_deadline(&page.moments, "session expires", 9_000), 0);
+    let counts = Vec::from_iter(page.moments.last().unwrap().iter().map(|view| timers(view).count()));
+    assert_eq!(counts, [1, 1, 0]);
+}
+
+#[test]
+fn a_repeated_charge_keeps_its_moment_in_a_long_run() {
+    let mut page = Page::at_step(&lesson("at-least-once"), 0);
+    page.run(0, "order-processor --commit each --crash-at after-processing; order-processor --commit each");
+    assert_eq!(moment(page.moments[0].last().unwrap()).caption, "Billing charges order 100 **again**.");
+    let restarts = Vec::from_iter(page.moments[0].iter().map(|view| view.actors[1].is_restarted));
+    assert_eq!(restarts, [false, false, false, false, true, true]);
+}
+
+#[test]
 fn a_mistake_shows_its_own_consequence() {
     let mut page = Page::at_step(&lesson("at-least-once"), 0);
     page.run(0, "order-processor --commit before --crash-at after-processing:1");

@@ -104,3 +104,38 @@ fn a_former_leaders_record_at_the_same_offset_is_no_second_replica() {
     page.run(1, "echo coffee | kcat -b localhost:9093 -P -t payments");
     assert!(page.engine.step_verdict().phase.is_done());
 }
+
+fn captions(page: &Page) -> String {
+    Vec::from_iter(page.engine.pacer.moments.iter().map(|moment| moment.caption.as_str())).join("\n")
+}
+
+#[test]
+fn a_consumer_asks_for_nothing_after_its_crash() {
+    let mut page = Page::at_step(&lesson("committed"), 4);
+    act(&mut page, 3, "kafka-console-consumer.sh --bootstrap-server localhost:9092 --topic orders --group shipping");
+    page.send(MomentRequest::ShowMoment(1));
+    assert!(moment(&page.view).caption.contains("**starts at the end**"));
+    let crash = format!("kill -9 {}", page.view.actors[2].pids[0]);
+    act(&mut page, 2, &crash);
+    assert_eq!(captions(&page), "Shipping **crashes**. Its position was only in its memory, so it is lost.");
+}
+
+#[test]
+fn an_acknowledgement_after_a_crash_was_already_on_its_way() {
+    let mut page = Page::at_step(&lesson("acks"), 3);
+    act(&mut page, 0, "two euros");
+    page.send(MomentRequest::ShowMoment(0));
+    let crash = format!("kill -9 {}", page.view.brokers[0].pid.unwrap());
+    act(&mut page, 2, &crash);
+    assert!(captions(&page).contains("was already on its way"), "{}", captions(&page));
+}
+
+#[test]
+fn the_last_change_of_the_isr_keeps_its_moment_among_errors() {
+    let mut page = Page::at_step(&lesson("min-isr"), 1);
+    act(&mut page, 1, "fault kill 2; fault kill 3");
+    act(&mut page, 0, "tea");
+    let captions = captions(&page);
+    let last_change = captions.lines().rfind(|caption| caption.contains("learns of the change"));
+    assert!(last_change.is_some_and(|caption| caption.contains("broker 1")), "{captions}");
+}
