@@ -120,7 +120,9 @@ impl LoadCopier {
         for record in records {
             let value = Some(format!("{}@{}", record.partition, record.offset).into());
             self.producer.send(cx, ProducerRecord { topic: self.to.clone(), value, ..ProducerRecord::default() });
-            let next = OffsetAndMetadata::new(record.offset + 1);
+            // With the leader epoch, the next owner ignores a former leader, whose shorter log would make it reset (KIP-320).
+            let next =
+                OffsetAndMetadata { leader_epoch: record.leader_epoch, ..OffsetAndMetadata::new(record.offset + 1) };
             offsets.insert(TopicPartition::new(&record.topic, record.partition), next);
         }
         self.producer.send_offsets_to_transaction(cx, offsets, &group);
