@@ -255,6 +255,8 @@ fn simulation() -> Result<()> {
     ottla("debug", "simulate --version 3.9 --runs 1 --seed 2006984")?;
     // Regression seed: a group leader waits for metadata until the coordinator removes it from the group.
     ottla("debug", "simulate --version 3.9 --runs 1 --seed 12174")?;
+    // Regression seed: a compacted log is truncated to an offset that compaction had removed, so no consumer can reach its end.
+    ottla("debug", "simulate --version 2.8 --runs 1 --seed 79001295")?;
     ottla("debug", "simulate --version 2.8 --plain --runs 10")
 }
 

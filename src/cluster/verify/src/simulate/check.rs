@@ -5,7 +5,7 @@ use ottla_lab::{
     Lab, LabJournal,
     protocol::{LabInput, NodeState},
 };
-use ottla_world::Time;
+use ottla_world::{ProcessState, Time};
 
 /// The timeout for reaching quiescence after the journal's last input.
 const QUIESCENCE_TIMEOUT_MS: u64 = 20_000;
@@ -41,8 +41,17 @@ fn run(harness: &mut Harness<'_>, journal: &LabJournal) -> Result<(), Violation>
     if !has_clients || !is_healed(&harness.lab) {
         return Ok(());
     }
-    quiescence::wait_for_quiescence(harness, QUIESCENCE_TIMEOUT_MS)?;
+    match quiescence::wait_for_quiescence(harness, QUIESCENCE_TIMEOUT_MS) {
+        // The journal's last input may be the `kill -STOP`, which has not run when the wait begins.
+        Err(Violation::Liveness(_)) if has_paused_client(&harness.lab) => return Ok(()),
+        result => result?,
+    }
     verdict::run_final_checks(harness).map(|_| ())
+}
+
+fn has_paused_client(lab: &Lab) -> bool {
+    let mut clients = lab.world().processes().filter(|process| process.name.starts_with("Load"));
+    clients.any(|client| client.state == ProcessState::Stopped)
 }
 
 /// Whether all nodes are running, no disk is full or failing, and no link is cut.

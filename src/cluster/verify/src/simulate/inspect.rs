@@ -106,6 +106,14 @@ pub(super) fn is_ahead_of_quorum(lab: &Lab) -> bool {
     newest.is_some() && known > newest
 }
 
+/// Whether a broker has yet to find the active controller, for example because its attempt to connect has not timed out. It is
+/// not fenced, but it misses new partitions, and writes to them wait.
+pub(super) fn has_broker_without_controller(lab: &Lab) -> bool {
+    let newest = controllers(lab).filter_map(|(_, node)| node.raft()).map(|raft| raft.epoch()).max();
+    let brokers = lab.cluster().ids(NodeKind::Broker).filter_map(|id| lab.cluster().broker(lab.world(), id));
+    brokers.filter_map(|broker| broker.raft()).any(|raft| raft.leader_id().is_none() || Some(raft.epoch()) < newest)
+}
+
 /// Returns why a node is not fully running, if it is not.
 pub(super) fn why_not_running(lab: &Lab, id: i32) -> Option<String> {
     let state = lab.cluster().state(lab.world(), id);

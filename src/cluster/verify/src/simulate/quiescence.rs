@@ -1,6 +1,6 @@
 //! Waits for quiescence: all replicas are in sync, producers have their responses, and consumers have caught up.
 
-use super::{harness::Harness, inspect, risk, violation::Violation};
+use super::{harness::Harness, inspect, replicas, risk, violation::Violation};
 use ottla_lab::{
     Lab,
     load::{LoadConsumer, LoadCopier, LoadProducer, LoadTransactor},
@@ -36,6 +36,7 @@ pub(super) fn why_not_caught_up(lab: &Lab, allows_loss: bool, may_be_stuck: bool
     if let Some((leader, high_watermark, end)) = end_offsets.iter().find(|(_, hw, end)| hw != end) {
         return Some(format!("leader {leader} has high watermark {high_watermark} and log end {end}"));
     }
+    let end_offsets = if allows_loss { reachable(lab, end_offsets) } else { end_offsets };
     let mut group: BTreeMap<i32, Option<i64>> = BTreeMap::new();
     let mut grouped = false;
     for consumer in loads::<LoadConsumer>(lab, "LoadConsumer") {
@@ -59,6 +60,15 @@ pub(super) fn why_not_caught_up(lab: &Lab, allows_loss: bool, may_be_stuck: bool
     let lag_reason = if grouped { lag(&group, &end_offsets, allows_loss, true) } else { None };
     let copies = || if may_be_stuck { None } else { why_not_copied(lab, &end_offsets) };
     lag_reason.map(|text| format!("the group {text}")).or_else(copies)
+}
+
+/// Lowers each log end offset to the end of the leader's last batch, where a consumer's position stops. They differ if a
+/// compacted log was truncated to an offset that compaction had removed.
+fn reachable(lab: &Lab, end_offsets: Vec<(i32, i64, i64)>) -> Vec<(i32, i64, i64)> {
+    let lower = |(partition, (leader, high_watermark, end)): (i32, (i32, i64, i64))| {
+        (leader, high_watermark, end.min(replicas::end_of_batches(lab, leader, (inspect::TOPIC, partition))))
+    };
+    (0..).zip(end_offsets).map(lower).collect()
 }
 
 /// Returns why the copiers have not finished, if they have not.

@@ -50,6 +50,12 @@ fn bytes(lab: &Lab, node: i32, (topic, partition): (&str, i32)) -> Vec<u8> {
     segments.flat_map(|path| disk.read_all(path).unwrap_or_default()).collect()
 }
 
+/// The offset after a replica's last batch, or 0 if it has none.
+pub(super) fn end_of_batches(lab: &Lab, node: i32, topic_partition: (&str, i32)) -> i64 {
+    let batches = Batches::new(bytes(lab, node, topic_partition).into()).map_while(Result::ok);
+    batches.last().map_or(0, |batch| batch.header.next_offset())
+}
+
 /// The records of a replica, without control records.
 ///
 /// # Errors

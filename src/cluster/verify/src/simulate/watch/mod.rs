@@ -160,7 +160,8 @@ impl Watch {
                 }
                 ProcessRole::Consumer => {
                     if let Some(process) = lab.world().process::<LoadConsumer>(*pid) {
-                        let is_healthy = || inspect::why_not_in_sync(lab).is_none();
+                        let is_healthy =
+                            || inspect::why_not_in_sync(lab).is_none() && !inspect::has_broker_without_controller(lab);
                         let high_watermark_of =
                             |topic: &str, n| high_watermark(&self.image, &self.partition_watches, topic, n);
                         self.clients.consumer(*pid, process, is_healthy, high_watermark_of)?;
