@@ -2,7 +2,9 @@
 
 use super::TestError;
 use std::{
+    fs,
     io::{self, Write as _},
+    path::Path,
     process::{Child, Command, ExitStatus, Stdio},
     sync::atomic::{AtomicBool, Ordering},
     thread,
@@ -12,6 +14,7 @@ use std::{
 /// The application and its descendants have this variable, with the process ID of the test.
 pub const MARKER: &str = "OTTLA_TEST_PID";
 const EXIT_TIMEOUT: Duration = Duration::from_secs(5);
+const STOP_TIMEOUT: Duration = Duration::from_secs(3);
 
 static IS_INTERRUPTED: AtomicBool = AtomicBool::new(false);
 
@@ -85,8 +88,14 @@ impl ProcessGroup {
         Watchdog::spawn(command).map(|(child, watchdog)| (ProcessGroup(child), watchdog))
     }
 
+    /// Sends a signal. SIGSTOP has taken effect when this returns.
     pub fn signal(&self, signal: Signal) {
         system::signal_group(&self.0, signal);
+        // Linux stops a process only when one particular thread next runs. On a busy machine, the others can finish a record first.
+        let deadline = Instant::now() + STOP_TIMEOUT;
+        while signal == Signal::Stop && has_running_thread(self.0.id()) && Instant::now() < deadline {
+            thread::sleep(Duration::from_millis(1));
+        }
     }
 
     /// The status of the command itself, once it has exited.
@@ -113,6 +122,22 @@ impl Drop for ProcessGroup {
             }
         }
     }
+}
+
+/// Whether a thread in the process group has neither stopped nor exited. Only Linux lists them.
+fn has_running_thread(group: u32) -> bool {
+    let folders = |path: &Path| fs::read_dir(path).into_iter().flatten().flatten().map(|entry| entry.path());
+    // In `stat`, the command's name is followed by the state, the parent and the process group.
+    let state_in_group = |folder: &Path| {
+        let stat = fs::read(folder.join("stat")).ok()?;
+        let stat = String::from_utf8_lossy(&stat);
+        let mut fields = stat.rsplit_once(')')?.1.split_whitespace();
+        let state = fields.next()?.chars().next()?;
+        (fields.nth(1)?.parse() == Ok(group)).then_some(state)
+    };
+    let processes = folders(Path::new("/proc")).filter(|process| state_in_group(process).is_some());
+    let threads = processes.flat_map(|process| folders(&process.join("task")));
+    threads.filter_map(|thread| state_in_group(&thread)).any(|state| !matches!(state, 'T' | 't' | 'Z' | 'X'))
 }
 
 #[cfg(unix)]
@@ -180,5 +205,27 @@ mod system {
 
     pub fn group_exists(_: &Child) -> bool {
         false
+    }
+}
+
+#[cfg(all(test, target_os = "linux"))]
+mod tests {
+    use super::*;
+    use std::io::Read as _;
+
+    #[test]
+    fn no_descendant_runs_after_sigstop() {
+        // With more busy processes than processors, some must wait for their turn to stop.
+        let script = "for n in 1 2 3 4 5 6 7 8 9 10 11 12; do while :; do :; done & done; echo; wait";
+        let mut shell = Command::new("sh");
+        let (mut group, _watchdog) =
+            ProcessGroup::spawn_watched(shell.args(["-c", script]).stdout(Stdio::piped())).unwrap();
+        group.0.stdout.take().unwrap().read_exact(&mut [0]).unwrap();
+        for _ in 0..10 {
+            assert!(has_running_thread(group.0.id()));
+            group.signal(Signal::Stop);
+            assert!(!has_running_thread(group.0.id()));
+            group.signal(Signal::Continue);
+        }
     }
 }
