@@ -88,7 +88,7 @@ impl ProcessGroup {
         Watchdog::spawn(command).map(|(child, watchdog)| (ProcessGroup(child), watchdog))
     }
 
-    /// Sends a signal. SIGSTOP has taken effect when this returns.
+    /// Sends a signal. On Linux, waits up to `STOP_TIMEOUT` for SIGSTOP to take effect.
     pub fn signal(&self, signal: Signal) {
         system::signal_group(&self.0, signal);
         // Linux stops a process only when one particular thread next runs. On a busy machine, the others can finish a record first.
