@@ -98,13 +98,18 @@ const CUT = `
   };
 `;
 
-/// The sandbox with a storage that can be made to fail.
-async function openFailing(t) {
+/** Opens the sandbox with a worker that runs `script` first. */
+function openWithScript(t, script) {
   const prepare = (page) => page.context().route('**/worker-*.js*', async (route) => {
     const worker = await readFile(`${DIST}/${await built('worker.js')}`, 'utf8');
-    await route.fulfill({ contentType: 'text/javascript', body: CUT + worker });
+    await route.fulfill({ contentType: 'text/javascript', body: script + worker });
   });
-  const { page, url } = await open(t, { path: '#/sandbox', prepare });
+  return open(t, { path: '#/sandbox', prepare });
+}
+
+/// The sandbox with a storage that can be made to fail.
+async function openFailing(t) {
+  const { page, url } = await openWithScript(t, CUT);
   const cut = (now) => page.workers()[0].evaluate((cut) => { Object.assign(globalThis, { cut, refusals: 0 }); }, now);
   await hasBrokers(page);
   return { page, url, cut };
@@ -143,6 +148,32 @@ describe('a storage that fails', { concurrency: true }, () => {
     await cut(false);
     await page.getByText('Browser storage is unavailable').waitFor({ state: 'detached' });
   });
+});
+
+/** Records the most transactions that the worker has had at once. */
+const COUNT_TRANSACTIONS = `
+  const { transaction } = IDBDatabase.prototype;
+  const unfinished = new Set();
+  IDBDatabase.prototype.transaction = function (...args) {
+    const started = transaction.apply(this, args);
+    globalThis.mostAtOnce = Math.max(globalThis.mostAtOnce ?? 0, unfinished.add(started).size);
+    for (const type of ['complete', 'abort']) started.addEventListener(type, () => unfinished.delete(started));
+    return started;
+  };
+`;
+
+// WebKit can block the database if a worker ends during two transactions, and a reload may end it at any moment.
+test('the worker runs one transaction at a time', async (t) => {
+  const { page, url } = await openWithScript(t, COUNT_TRANSACTIONS);
+  const mostAtOnce = () => page.workers()[0].evaluate(() => globalThis.mostAtOnce);
+  await hasBrokers(page);
+  await saved(page, 'sandbox');
+  assert.equal(await mostAtOnce(), 1, 'in a new lab');
+
+  await reopen(page, url);
+  const list = await keptLabs(page);
+  await Promise.all([page.waitForEvent('download'), list.getByRole('button', { name: 'Download' }).click()]);
+  assert.equal(await mostAtOnce(), 1, 'in a saved lab that is read while it runs');
 });
 
 test('a lab is offered as a folder for a real cluster', async (t) => {

@@ -15,7 +15,7 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use super::{
     LabKey, StoreError, StoreOp,
     format_1::{self, Format1File},
-    transaction::{finish, store_error},
+    transaction::{TransactionQueue, store_error},
 };
 
 const VERSION: u32 = 2;
@@ -44,11 +44,13 @@ const OWNER: &str = "owner";
 const CHUNKS_PER_READ: usize = 128;
 
 type Result<T> = std::result::Result<T, StoreError>;
+type IdbResult<T> = std::result::Result<T, idb::Error>;
 
 /// An open database. Dropping it closes the connection.
 #[derive(Debug)]
 pub struct Store {
     database: Database,
+    queue: TransactionQueue,
     /// Whether the database has the object stores of format 1.
     has_format_1: bool,
 }
@@ -105,7 +107,15 @@ impl Store {
             }
         });
         let has_format_1 = database.store_names().iter().any(|name| name == FORMAT_1_FILES);
-        Self { database, has_format_1 }
+        Self { database, queue: TransactionQueue::default(), has_format_1 }
+    }
+
+    async fn read<T>(&self, stores: &[&str], work: impl AsyncFnOnce(&Transaction) -> IdbResult<T>) -> Result<T> {
+        self.queue.run(&self.database, stores, TransactionMode::ReadOnly, work).await
+    }
+
+    async fn write<T>(&self, stores: &[&str], work: impl AsyncFnOnce(&Transaction) -> IdbResult<T>) -> Result<T> {
+        self.queue.run(&self.database, stores, TransactionMode::ReadWrite, work).await
     }
 
     /// Deletes a database and all its contents.
@@ -123,12 +133,12 @@ impl Store {
     /// # Errors
     /// Returns the browser's error.
     pub async fn claim(&self) -> Result<u64> {
-        let transaction = self.database.transaction(&[VALUES], TransactionMode::ReadWrite).map_err(store_error)?;
-        let owner = owner(&transaction).await.map_err(store_error)?.unwrap_or(0) + 1;
-        let put = || transaction.object_store(VALUES)?.put(&owner.to_string().into(), Some(&OWNER.into())).map(drop);
-        let issued = put();
-        finish(transaction, issued).await?;
-        Ok(owner)
+        let claim = async |transaction: &Transaction| {
+            let owner = owner(transaction).await?.unwrap_or(0) + 1;
+            transaction.object_store(VALUES)?.put(&owner.to_string().into(), Some(&OWNER.into()))?;
+            Ok(owner)
+        };
+        self.write(&[VALUES], claim).await
     }
 
     /// Applies a list of operations to a lab atomically.
@@ -142,17 +152,18 @@ impl Store {
         }
         let drops_format_1 = ops.iter().any(|op| matches!(op, StoreOp::DropLab(LabKey::First(_))));
         let old_stores = if drops_format_1 && self.has_format_1 { FORMAT_1_STORES } else { &[] };
-        let stores = [STORES, old_stores].concat();
-        let transaction = self.database.transaction(&stores, TransactionMode::ReadWrite).map_err(store_error)?;
-        match owner(&transaction).await.map_err(store_error)? {
-            Some(owner) if owner == writer => {}
-            other => {
-                drop(transaction.abort());
-                return Err(if other.is_some() { StoreError::Lost } else { StoreError::Emptied });
+        let apply = async |transaction: &Transaction| {
+            let owner = owner(transaction).await?;
+            if owner == Some(writer) {
+                ops.iter().try_for_each(|op| issue_requests(transaction, lab, op, !old_stores.is_empty()))?;
             }
+            Ok(owner)
+        };
+        match self.write(&[STORES, old_stores].concat(), apply).await? {
+            Some(owner) if owner == writer => Ok(()),
+            Some(_) => Err(StoreError::Lost),
+            None => Err(StoreError::Emptied),
         }
-        let issued = ops.iter().try_for_each(|op| issue_requests(&transaction, lab, op, !old_stores.is_empty()));
-        finish(transaction, issued).await
     }
 
     /// The key and record text of every saved lab. For format 1, the text is the lab's metadata.
@@ -160,28 +171,21 @@ impl Store {
     /// # Errors
     /// Returns the browser's error.
     pub async fn labs(&self) -> Result<Vec<(LabKey, String)>> {
-        let transaction = self.database.transaction(&[LABS, VALUES], TransactionMode::ReadOnly).map_err(store_error)?;
-        let rows = async |name: &str, key_query: Option<Query>, value_query: Option<Query>| {
-            let store = transaction.object_store(name)?;
-            let (keys, values) = (store.get_all_keys(key_query, None)?, store.get_all(value_query, None)?);
-            Ok::<_, idb::Error>((keys.await?, values.await?))
+        let read = async |transaction: &Transaction| {
+            let format_1_range = KeyRange::bound(&format_1::META.into(), &"lab;".into(), None, Some(true))?;
+            Ok((rows(transaction, LABS, None).await?, rows(transaction, VALUES, Some(format_1_range.into())).await?))
         };
+        let (records, format_1_records) = self.read(&[LABS, VALUES], read).await?;
         let text = |value: &JsValue| value.as_string().unwrap_or_default();
-        let (keys, values) = rows(LABS, None, None).await.map_err(store_error)?;
-        let numbered = keys.iter().zip(&values).filter_map(|(key, value)| {
+        let numbered = records.iter().filter_map(|(key, value)| {
             let number = key.as_f64()? as u32;
             Some((LabKey::Number(number), text(value)))
         });
-        let mut labs: Vec<_> = numbered.collect();
-        let format_1_range =
-            || KeyRange::bound(&format_1::META.into(), &"lab;".into(), None, Some(true)).map(Query::KeyRange);
-        let (key_query, value_query) = (format_1_range().map_err(store_error)?, format_1_range().map_err(store_error)?);
-        let (keys, values) = rows(VALUES, Some(key_query), Some(value_query)).await.map_err(store_error)?;
-        labs.extend(keys.iter().zip(&values).filter_map(|(key, value)| {
+        let named = format_1_records.iter().filter_map(|(key, value)| {
             let lab = key.as_string()?.strip_prefix(format_1::META)?.to_owned();
             Some((LabKey::First(lab), text(value)))
-        }));
-        Ok(labs)
+        });
+        Ok(numbered.chain(named).collect())
     }
 
     /// Calls `each` with every chunk of a lab, loading only a few at a time.
@@ -189,23 +193,18 @@ impl Store {
     /// # Errors
     /// Returns the browser's error.
     pub async fn chunks(&self, lab: u32, mut each: impl FnMut(Uint8Array)) -> Result<()> {
-        let transaction = self.database.transaction(&[CHUNKS], TransactionMode::ReadOnly).map_err(store_error)?;
-        let store = transaction.object_store(CHUNKS).map_err(store_error)?;
-        let keys =
-            store.get_all_keys(Some(prefix_range(&[lab.into()]).map_err(store_error)?), None).map_err(store_error)?;
-        for page in keys.await.map_err(store_error)?.chunks(CHUNKS_PER_READ) {
-            let [first, .., last] = page else {
-                let [only] = page else { continue };
-                let found = store.get(Query::Key(only.clone())).map_err(store_error)?.await.map_err(store_error)?;
-                found.and_then(|value| value.dyn_into().ok()).into_iter().for_each(&mut each);
-                continue;
-            };
-            let range = KeyRange::bound(first, last, None, None).map_err(store_error)?;
-            let values =
-                store.get_all(Some(Query::KeyRange(range)), None).map_err(store_error)?.await.map_err(store_error)?;
-            values.into_iter().filter_map(|value| value.dyn_into().ok()).for_each(&mut each);
-        }
-        Ok(())
+        let read = async |transaction: &Transaction| {
+            let store = transaction.object_store(CHUNKS)?;
+            let keys = store.get_all_keys(Some(prefix_range(&[lab.into()])?), None)?.await?;
+            for page in keys.chunks(CHUNKS_PER_READ) {
+                let (Some(first), Some(last)) = (page.first(), page.last()) else { continue };
+                let range = KeyRange::bound(first, last, None, None)?;
+                let values = store.get_all(Some(Query::KeyRange(range)), None)?.await?;
+                values.into_iter().filter_map(|value| value.dyn_into().ok()).for_each(&mut each);
+            }
+            Ok(())
+        };
+        self.read(&[CHUNKS], read).await
     }
 
     /// The blocks of a lab with numbers in `from..to`.
@@ -213,12 +212,12 @@ impl Store {
     /// # Errors
     /// Returns the browser's error.
     pub async fn blocks(&self, lab: u32, (from, to): (u64, u64)) -> Result<Vec<Uint8Array>> {
-        let transaction = self.database.transaction(&[BLOCKS], TransactionMode::ReadOnly).map_err(store_error)?;
-        let store = transaction.object_store(BLOCKS).map_err(store_error)?;
         let key = |number: u64| key(&[lab.into(), (number as f64).into()]);
-        let range = KeyRange::bound(&key(from), &key(to), None, Some(true)).map_err(store_error)?;
-        let values =
-            store.get_all(Some(Query::KeyRange(range)), None).map_err(store_error)?.await.map_err(store_error)?;
+        let read = async |transaction: &Transaction| {
+            let range = KeyRange::bound(&key(from), &key(to), None, Some(true))?;
+            transaction.object_store(BLOCKS)?.get_all(Some(Query::KeyRange(range)), None)?.await
+        };
+        let values = self.read(&[BLOCKS], read).await?;
         Ok(values.into_iter().filter_map(|value| value.dyn_into().ok()).collect())
     }
 
@@ -230,16 +229,12 @@ impl Store {
         if !self.has_format_1 {
             return Ok(Vec::new());
         }
-        let stores = &[FORMAT_1_EXTENTS, FORMAT_1_FILES];
-        let transaction = self.database.transaction(stores, TransactionMode::ReadOnly).map_err(store_error)?;
-        let rows = async |name: &str| {
-            let store = transaction.object_store(name)?;
-            let keys = store.get_all_keys(Some(prefix_range(&[lab.into()])?), None)?;
-            let values = store.get_all(Some(prefix_range(&[lab.into()])?), None)?;
-            Ok::<_, idb::Error>(keys.await?.into_iter().zip(values.await?).collect::<Vec<_>>())
+        let read = async |transaction: &Transaction| {
+            let range = prefix_range(&[lab.into()])?;
+            let extents = rows(transaction, FORMAT_1_EXTENTS, Some(range.clone())).await?;
+            Ok((extents, rows(transaction, FORMAT_1_FILES, Some(range)).await?))
         };
-        let extents = rows(FORMAT_1_EXTENTS).await.map_err(store_error)?;
-        let files = rows(FORMAT_1_FILES).await.map_err(store_error)?;
+        let (extents, files) = self.read(&[FORMAT_1_EXTENTS, FORMAT_1_FILES], read).await?;
         join_extents(files, extents)
     }
 
@@ -248,9 +243,9 @@ impl Store {
     /// # Errors
     /// Returns the browser's error.
     pub async fn value(&self, key: &str) -> Result<Option<String>> {
-        let transaction = self.database.transaction(&[VALUES], TransactionMode::ReadOnly).map_err(store_error)?;
-        let store = transaction.object_store(VALUES).map_err(store_error)?;
-        let found = store.get(Query::Key(key.into())).map_err(store_error)?.await.map_err(store_error)?;
+        let read =
+            async |transaction: &Transaction| transaction.object_store(VALUES)?.get(Query::Key(key.into()))?.await;
+        let found = self.read(&[VALUES], read).await?;
         Ok(found.and_then(|value| value.as_string()))
     }
 }
@@ -263,24 +258,26 @@ impl Drop for Store {
 }
 
 /// Creates the missing object stores.
-fn create(database: &Database) -> std::result::Result<(), idb::Error> {
+fn create(database: &Database) -> IdbResult<()> {
     let existing = database.store_names();
     let missing = STORES.iter().filter(|name| !existing.iter().any(|old| old == *name));
     missing.into_iter().try_for_each(|name| database.create_object_store(name, ObjectStoreParams::new()).map(drop))
 }
 
-async fn owner(transaction: &Transaction) -> std::result::Result<Option<u64>, idb::Error> {
+async fn owner(transaction: &Transaction) -> IdbResult<Option<u64>> {
     let found = transaction.object_store(VALUES)?.get(Query::Key(OWNER.into()))?.await?;
     Ok(found.and_then(|value| value.as_string()?.parse().ok()))
 }
 
+/// The keys and values that match a query, in key order.
+async fn rows(transaction: &Transaction, name: &str, query: Option<Query>) -> IdbResult<Vec<Row>> {
+    let store = transaction.object_store(name)?;
+    let (keys, values) = (store.get_all_keys(query.clone(), None)?, store.get_all(query, None)?);
+    Ok(keys.await?.into_iter().zip(values.await?).collect())
+}
+
 /// Issues the requests for one operation without awaiting them. The transaction's completion reports the result.
-fn issue_requests(
-    transaction: &Transaction,
-    lab: u32,
-    op: &StoreOp,
-    has_format_1: bool,
-) -> std::result::Result<(), idb::Error> {
+fn issue_requests(transaction: &Transaction, lab: u32, op: &StoreOp, has_format_1: bool) -> IdbResult<()> {
     let store = |name| transaction.object_store(name);
     let number = |number: u64| key(&[lab.into(), (number as f64).into()]);
     match op {
@@ -329,7 +326,7 @@ fn key(parts: &[JsValue]) -> JsValue {
 }
 
 /// The range of all keys that start with `parts`. In IndexedDB, arrays sort after numbers and strings.
-fn prefix_range(parts: &[JsValue]) -> std::result::Result<Query, idb::Error> {
+fn prefix_range(parts: &[JsValue]) -> IdbResult<Query> {
     let last = parts.iter().cloned().chain([Array::new().into()]).collect::<Array>();
     KeyRange::bound(&key(parts), &last, None, None).map(Query::KeyRange)
 }

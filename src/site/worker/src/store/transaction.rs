@@ -1,42 +1,75 @@
 //! IndexedDB transactions and error conversion for [`super::Store`].
 //!
-//! Three rules prevent hangs and partial writes. A transaction awaits only its own requests or its own completion. The
-//! completion handlers are installed before it can complete. A failed transaction is aborted explicitly, because a
-//! dropped one commits.
+//! Four rules prevent hangs and partial writes:
+//!
+//! - A connection runs one transaction at a time. If a worker ends while one is committing and another is active, WebKit blocks
+//!   the database for every later worker (WebKit bug 324094).
+//! - A transaction awaits only its own requests or its own completion.
+//! - The completion handlers are installed before it can complete.
+//! - A failed transaction is aborted explicitly, because a dropped one commits.
 
 use crate::messages::msg;
-use idb::Transaction;
+use futures_channel::oneshot;
+use idb::{Database, Transaction, TransactionMode};
 use js_sys::Promise;
+use std::cell::RefCell;
 use wasm_bindgen::JsCast as _;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DomException, IdbTransaction};
 
 use super::StoreError;
 
-/// Waits for a transaction to commit or roll back. `issued` is the result of issuing its requests; an error there aborts
-/// it.
-pub async fn finish(transaction: Transaction, issued: Result<(), idb::Error>) -> Result<(), StoreError> {
-    let inner = IdbTransaction::from(transaction);
-    // Install the handlers before the transaction can end. `abort` also fires for failed requests and for a quota
-    // error at commit.
-    let ended = Promise::new(&mut |resolve, reject| {
-        inner.set_oncomplete(Some(&resolve));
-        inner.set_onabort(Some(&reject));
-    });
-    let sent = match issued {
-        // A dropped transaction would commit partially. If the abort fails, the transaction has already ended.
-        Err(error) => {
+/// Runs a connection's transactions one after another, in the order in which they were requested.
+#[derive(Debug, Default)]
+pub struct TransactionQueue {
+    /// Closes when the transaction that was requested last has ended.
+    last: RefCell<Option<oneshot::Receiver<()>>>,
+}
+
+impl TransactionQueue {
+    /// Runs `work` in a transaction, and waits until that has committed or rolled back. An error of `work` aborts it.
+    pub async fn run<T>(
+        &self,
+        database: &Database,
+        stores: &[&str],
+        mode: TransactionMode,
+        work: impl AsyncFnOnce(&Transaction) -> Result<T, idb::Error>,
+    ) -> Result<T, StoreError> {
+        let _turn = self.wait_for_turn().await;
+        let inner = IdbTransaction::from(database.transaction(stores, mode).map_err(store_error)?);
+        let ended = watch(&inner);
+        let result = work(&Transaction::from(inner.clone())).await;
+        if result.is_err() {
+            // If the abort fails, the transaction has already ended.
             drop(inner.abort());
-            Err(store_error(error))
         }
-        Ok(()) => Ok(()),
-    };
-    let committed = JsFuture::from(ended).await.is_ok();
-    sent?;
-    match inner.error() {
-        _ if committed => Ok(()),
-        Some(error) => Err(StoreError::named(&error.name(), &error.message())),
-        None => Err(StoreError::Other(msg!(error_storage_rolled_back).into())),
+        let is_committed = ended.await.is_ok();
+        let value = result.map_err(store_error)?;
+        if is_committed { Ok(value) } else { Err(abort_error(&inner)) }
+    }
+
+    /// Waits for all earlier transactions. The next one starts when the result is dropped.
+    async fn wait_for_turn(&self) -> oneshot::Sender<()> {
+        let (turn, end_of_turn) = oneshot::channel();
+        if let Some(previous) = self.last.replace(Some(end_of_turn)) {
+            let (Ok(()) | Err(oneshot::Canceled)) = previous.await;
+        }
+        turn
+    }
+}
+
+/// Succeeds when the transaction commits. It fails on `abort`, which also fires for failed requests and for a quota error at commit.
+fn watch(transaction: &IdbTransaction) -> JsFuture {
+    JsFuture::from(Promise::new(&mut |resolve, reject| {
+        transaction.set_oncomplete(Some(&resolve));
+        transaction.set_onabort(Some(&reject));
+    }))
+}
+
+fn abort_error(transaction: &IdbTransaction) -> StoreError {
+    match transaction.error() {
+        Some(error) => StoreError::named(&error.name(), &error.message()),
+        None => StoreError::Other(msg!(error_storage_rolled_back).into()),
     }
 }
 
