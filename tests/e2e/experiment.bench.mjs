@@ -17,14 +17,17 @@ function withoutSweep() {
   };
 }
 
-/** Moves the slider to each value that has no result yet. Runs in the page. */
+/** Chooses each value of the slider that has no result yet, or each radio button if there is no slider. Runs in the page. */
 async function timeChanges() {
   const frame = () => new Promise((resolve) => { requestAnimationFrame(resolve); });
   const [slider, result] = ['input[type=range]', '[data-part=result]'].map((selector) => document.querySelector(selector));
+  const radios = () => document.querySelectorAll('ottla-experiment input[type=radio]');
+  const count = slider ? Number(slider.max) + 1 : radios().length;
   const [times, frames] = [[], []];
-  for (let value = 0; value <= slider.max; value += 1) {
+  for (let value = 0; value < count; value += 1) {
     const start = performance.now();
-    Object.assign(slider, { value }).dispatchEvent(new Event('input'));
+    if (slider) Object.assign(slider, { value }).dispatchEvent(new Event('input'));
+    else radios()[value].click();
     if (!result.hasAttribute('data-pending')) continue;
     for (let last = start; result.hasAttribute('data-pending'); last = performance.now()) {
       await frame();
