@@ -5,6 +5,8 @@
 mod b91c27ce;
 #[path = "stored_2/release_1066d22f.rs"]
 mod release_1066d22f;
+#[path = "stored_2/release_710ea9e0.rs"]
+mod release_710ea9e0;
 #[path = "stored_2/revisions.rs"]
 mod revisions;
 

@@ -18,6 +18,8 @@ mod lifecycle;
 mod limits;
 #[path = "serve/live.rs"]
 mod live;
+#[path = "serve/release_710ea9e0.rs"]
+mod release_710ea9e0;
 #[path = "serve/schema_registry.rs"]
 mod schema_registry;
 #[path = "serve/security.rs"]
