@@ -1,11 +1,10 @@
 // The warning before a link or a download that contains a password.
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { secretName } from '../../www/passwords/find.js';
 import { scanDownload, scanLink } from '../../www/passwords/scan.js';
 import { zip } from '../../www/zip.js';
+import '../passwords/passwords.test.mjs';
 import { mainMenu, terminalMenu } from './controls.mjs';
 import { NARROW, open, shot, useSite, violations } from './site.mjs';
 import { hasBrokers, idle, type } from './terminal.mjs';
@@ -17,11 +16,6 @@ const SECRET = 'sasl.password=hunter2';
 const journal = (lab, ...inputs) => [{ engine: '0.1.0', lab }, ...inputs.map((input) => ({ at: 0, input }))]
   .map((line) => `${JSON.stringify(line)}\n`).join('');
 
-test('secrets are told from mentions of the word', async () => {
-  const cases = (await readFile(new URL('../passwords/lines.txt', import.meta.url), 'utf8')).split('\n').filter((line) => line.includes('\t'));
-  for (const [expected, line] of cases.map((text) => text.split('\t'))) assert.equal(secretName(line) ?? '-', expected, line);
-});
-
 test('every part of a run is searched, in a file and in a link', async () => {
   const base64 = (text, encoding) => Buffer.from(text, encoding).toString('base64');
   const run = journal(
@@ -29,6 +23,9 @@ test('every part of a run is searched, in a file and in a link', async () => {
     'open_terminal',
     { type: { terminal: 1, text: 'ls' } },
     { type: { terminal: 1, text: `kcat -X ${SECRET}` } },
+    { type: { terminal: 1, text: 'read -s PASS' } },
+    { type: { terminal: 0, text: 'ls' } },
+    { type: { terminal: 1, text: 'hunter2' } },
     { upload: { path: 'a.py', content: { text: 'import os\r\nsecret = "hunter2"' } } },
     { upload: { path: 'utf16.conf', content: { base64: base64('\ufeffssl.key.password hunter2', 'utf16le') } } },
     { upload: { path: 'client.p12', content: { base64: 'AAEC' } } },
@@ -39,6 +36,7 @@ test('every part of a run is searched, in a file and in a link', async () => {
     { place: 'settings', name: 'ssl.key.password' },
     { place: 'file', path: 'old.conf', line: 1, name: 'sasl.password' },
     { place: 'typed', terminal: 2, line: 2, name: 'sasl.password' },
+    { place: 'typed', terminal: 2, line: 4, name: 'read' },
     { place: 'file', path: 'a.py', line: 2, name: 'secret' },
     { place: 'file', path: 'utf16.conf', line: 1, name: 'ssl.key.password' },
     { place: 'key-store', path: 'client.p12' },

@@ -1,7 +1,30 @@
 // Finds secrets in text. A result names the setting and the line, and never holds the secret.
-import { ASSIGNMENTS, CANDIDATE, CREDENTIALS, NO_SECRET, SEARCH, SECRET_NAME } from './patterns.js';
+import {
+  ASSIGNMENTS, CANDIDATE, CREDENTIALS, JAAS, JAAS_USER, LITERAL, NO_SECRET, NO_SECRET_UNLESS_LITERAL, PROMPT, REFERENCE, SAMPLES, SEARCH, SECRET_NAMES,
+} from './patterns.js';
 
 /** @typedef {{ line: number, name: string }} Secret Lines are counted from 1. */
+
+/** Marks the start of a value for the patterns. */
+const MARK = '‸';
+/** How much of a line the patterns see on each side of a value's start. */
+const CONTEXT = 2048;
+
+/** @type {(patterns: RegExp[], text: string) => boolean} */
+const matchesAny = (patterns, text) => patterns.some((pattern) => pattern.test(text));
+
+/**
+ * Whether the value that starts at an offset of a line is a secret.
+ * @param {string} line
+ * @param {number} start
+ */
+function isSecret(line, start) {
+  const marked = line.slice(Math.max(0, start - CONTEXT), start) + MARK + line.slice(start, start + CONTEXT);
+  const text = SAMPLES.reduce((rest, sample) => rest.replace(sample, '$1'), marked);
+  // Without the start of the line, its quotes are unknown.
+  if (start > CONTEXT || matchesAny(LITERAL, text)) return !matchesAny(NO_SECRET, text);
+  return !matchesAny([...NO_SECRET, ...NO_SECRET_UNLESS_LITERAL], text.replace(REFERENCE, '$1'));
+}
 
 /**
  * The name of the first secret in a line. A later match could be a part of that secret's value.
@@ -10,12 +33,24 @@ import { ASSIGNMENTS, CANDIDATE, CREDENTIALS, NO_SECRET, SEARCH, SECRET_NAME } f
  */
 export function secretName(line) {
   if (!CANDIDATE.test(line)) return undefined;
-  const text = line.replace(SEARCH, ' ');
+  const text = line.replace(SEARCH, ' ').replaceAll(MARK, '_');
   const matches = (/** @type {RegExp[]} */ patterns) => patterns.flatMap((pattern) => [...text.matchAll(pattern)])
-    .map(({ index, groups }) => ({ index, name: groups?.name ?? '', value: groups?.value }));
-  return [...matches(ASSIGNMENTS).filter(({ name }) => SECRET_NAME.test(name)), ...matches(CREDENTIALS)]
-    .filter(({ value }) => value === undefined || !NO_SECRET.test(value))
-    .sort((a, b) => a.index - b.index)[0]?.name;
+    .map((match) => ({ name: match.groups?.name ?? '', start: match.index + match[0].length }));
+  const assigned = matches(ASSIGNMENTS).filter(({ name }) => matchesAny(SECRET_NAMES, name));
+  return [...assigned, ...matches(CREDENTIALS), ...matches(JAAS.test(text) ? [JAAS_USER] : [])]
+    .sort((a, b) => a.start - b.start)
+    .find(({ start }) => isSecret(text, start))?.name;
+}
+
+/**
+ * The name of the command that asked for a password, if `answer` is one.
+ * @param {string} command
+ * @param {string} answer The line that was typed after it.
+ */
+export function promptName(command, answer) {
+  const name = PROMPT.exec(command)?.groups?.name;
+  // The answer is literal, as if it were quoted.
+  return name && isSecret(`'${answer}`, 1) ? name : undefined;
 }
 
 /**

@@ -1,5 +1,5 @@
 // Looks for secrets in what leaves the page: links, runs, archives, saved labs and single files.
-import { asciiText, findSecrets } from './find.js';
+import { asciiText, findSecrets, promptName } from './find.js';
 
 /**
  * The inputs of a journal that carry text; see `src/simulation/view/src/input.rs`.
@@ -35,15 +35,18 @@ function inFile(path, text) {
 
 /**
  * @param {LabInput} input
- * @param {number[]} typedLines The number of lines that each terminal has had.
+ * @param {string[][]} typedLines The lines that each terminal has had.
  * @returns {Finding[]}
  */
 function inInput(input, typedLines) {
   if (typeof input === 'string') return [];
   if ('type' in input) {
     const { terminal, text } = input.type;
-    const line = typedLines[terminal] = (typedLines[terminal] ?? 0) + 1;
-    return findSecrets(text).map(({ name }) => ({ place: 'typed', terminal: terminal + 1, line, name }));
+    const lines = typedLines[terminal] ??= [];
+    const prompt = promptName(lines.at(-1) ?? '', text);
+    const line = lines.push(text);
+    const names = prompt ? [prompt] : findSecrets(text).map(({ name }) => name);
+    return names.map((name) => ({ place: 'typed', terminal: terminal + 1, line, name }));
   }
   if ('upload' in input) {
     const { path, content } = input.upload;
@@ -63,7 +66,7 @@ function inJournal(journal) {
   const [header, ...entries] = journal.split('\n').filter((line) => line.trim()).map((line) => JSON.parse(line));
   /** @type {{ config: { settings?: Record<string, string> }, disks?: Record<string, Record<string, string>> }} */
   const { config, disks = {} } = header.lab;
-  /** @type {number[]} */
+  /** @type {string[][]} */
   const typedLines = [];
   return [
     ...Object.entries(config.settings ?? {}).flatMap(([key, value]) => inText('settings', `${key}=${value}`)),

@@ -6,7 +6,7 @@ passwords-link-accept = Share anyway
 passwords-download-title = This download contains a password
 passwords-download-about = Anyone who gets { $name } can read the passwords and keys in these places:
 passwords-download-accept = Download anyway
-passwords-advice = Example passwords, such as those of a lesson, are safe to share. A run keeps everything that you typed or uploaded, even after you delete the file. To remove a real password, reset the lab in Settings and use an example instead.
+passwords-advice = A password that you made up as an example is safe to share. A run keeps everything that you typed or uploaded, even after you delete the file. To remove a real password, reset the lab in Settings and use an example instead.
 passwords-cancel = Cancel
 
 ## Where a password is. The name of its setting follows.

@@ -7,15 +7,25 @@ use std::path::Path;
 const PATTERNS: &str = include_str!("../../../www/passwords/patterns.js");
 /// The maximum number of locations that are listed for one file.
 const MAX_LISTED: usize = 8;
+/// Marks the start of a value for the patterns.
+const MARK: char = '‸';
+/// How much of a line the patterns see on each side of a value's start.
+const CONTEXT: usize = 2048;
 
 /// The compiled patterns. `patterns.js` describes each.
 pub struct Detector {
     candidate: Regex,
     search: Regex,
     assignments: Vec<Regex>,
-    secret_name: Regex,
+    secret_names: Vec<Regex>,
     credentials: Vec<Regex>,
-    no_secret: Regex,
+    jaas_user: Regex,
+    jaas: Regex,
+    samples: Vec<Regex>,
+    literal: Vec<Regex>,
+    reference: Regex,
+    no_secret: Vec<Regex>,
+    no_secret_unless_literal: Vec<Regex>,
 }
 
 /// Compiles the regular expression literals of one constant in `patterns.js`.
@@ -32,6 +42,19 @@ fn patterns(name: &str) -> Vec<Regex> {
     literals.map(compile).collect()
 }
 
+fn is_match(pattern: &Regex, text: &str) -> bool {
+    pattern.is_match(text).unwrap_or(false)
+}
+
+fn matches_any(patterns: &[Regex], text: &str) -> bool {
+    patterns.iter().any(|pattern| is_match(pattern, text))
+}
+
+/// Replaces the first match with its first group.
+fn strip(text: String, pattern: &Regex) -> String {
+    pattern.try_replacen(&text, 1, "$1").map(String::from).unwrap_or(text)
+}
+
 impl Detector {
     pub fn new() -> Detector {
         let pattern = |name| patterns(name).remove(0);
@@ -39,27 +62,49 @@ impl Detector {
             candidate: pattern("CANDIDATE"),
             search: pattern("SEARCH"),
             assignments: patterns("ASSIGNMENTS"),
-            secret_name: pattern("SECRET_NAME"),
+            secret_names: patterns("SECRET_NAMES"),
             credentials: patterns("CREDENTIALS"),
-            no_secret: pattern("NO_SECRET"),
+            jaas_user: pattern("JAAS_USER"),
+            jaas: pattern("JAAS"),
+            samples: patterns("SAMPLES"),
+            literal: patterns("LITERAL"),
+            reference: pattern("REFERENCE"),
+            no_secret: patterns("NO_SECRET"),
+            no_secret_unless_literal: patterns("NO_SECRET_UNLESS_LITERAL"),
         }
     }
 
     /// The name of the first secret in a line. A later match could be a part of that secret's value.
     pub fn secret_name(&self, line: &str) -> Option<String> {
-        let is_match = |pattern: &Regex, text: &str| pattern.is_match(text).unwrap_or(false);
         if !is_match(&self.candidate, line) {
             return None;
         }
-        let text = self.search.try_replacen(line, 0, " ").unwrap_or(line.into());
+        let text = self.search.try_replacen(line, 0, " ").unwrap_or(line.into()).replace(MARK, "_");
         let matches = |patterns: &[Regex]| -> Vec<(usize, String)> {
             let all = patterns.iter().flat_map(|pattern| pattern.captures_iter(&*text).map_while(Result::ok));
-            all.filter(|found| !found.name("value").is_some_and(|value| is_match(&self.no_secret, value.as_str())))
-                .filter_map(|found| Some((found.get(0)?.start(), found.name("name")?.as_str().to_owned())))
-                .collect()
+            all.filter_map(|found| Some((found.get(0)?.end(), found.name("name")?.as_str().to_owned()))).collect()
         };
-        let assigned = matches(&self.assignments).into_iter().filter(|(_, name)| is_match(&self.secret_name, name));
-        assigned.chain(matches(&self.credentials)).min_by_key(|(start, _)| *start).map(|(_, name)| name)
+        let mut found = matches(&self.assignments);
+        found.retain(|(_, name)| matches_any(&self.secret_names, name));
+        found.extend(matches(&self.credentials));
+        if is_match(&self.jaas, &text) {
+            found.extend(matches(std::slice::from_ref(&self.jaas_user)));
+        }
+        let secrets = found.into_iter().filter(|(start, _)| self.is_secret(&text, *start));
+        secrets.min_by_key(|(start, _)| *start).map(|(_, name)| name)
+    }
+
+    /// Whether the value that starts at an offset of a line is a secret.
+    fn is_secret(&self, line: &str, start: usize) -> bool {
+        let before = &line[line.floor_char_boundary(start.saturating_sub(CONTEXT))..start];
+        let value = &line[start..line.floor_char_boundary(start + CONTEXT)];
+        let text = self.samples.iter().fold(format!("{before}{MARK}{value}"), strip);
+        // Without the start of the line, its quotes are unknown.
+        if start > CONTEXT || matches_any(&self.literal, &text) {
+            return !matches_any(&self.no_secret, &text);
+        }
+        let text = strip(text, &self.reference);
+        !matches_any(&self.no_secret, &text) && !matches_any(&self.no_secret_unless_literal, &text)
     }
 
     /// Lists the line and the setting of each secret in a text, if it has any.
