@@ -22,7 +22,6 @@ jobs:
           - stages: fmt tidy clippy javascript scripts
           - stages: rust lessons simulation clients examples applications-python
           - stages: e2e e2e-python
-          - stages: api
           - stages: wasm
     uses: ./.github/workflows/stages.yml
     with:

@@ -22,8 +22,6 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-          # `api` checks out the last release.
-          fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
           node-version: 22

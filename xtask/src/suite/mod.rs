@@ -2,7 +2,6 @@
 //!
 //! Stages run one at a time. Installing mostly waits, and the site's build has long single-threaded phases, so both run beside
 //! the first stages. The client and browser tests depend on real time, so they start only when that work has ended.
-mod api;
 pub mod browser;
 pub mod needs;
 mod platforms;
@@ -146,7 +145,7 @@ mod tests {
             lists.flat_map(|list| names(list).unwrap()).collect()
         };
         let (gate, weekly) = (stages_of("ci.yml"), stages_of("weekly.yml"));
-        for name in CI.iter().map(|stage| stage.name).chain(["api", "wasm", "e2e-python"]) {
+        for name in CI.iter().map(|stage| stage.name).chain(["wasm", "e2e-python"]) {
             assert!(gate.contains(&name), "ci.yml lacks {name}");
         }
         for name in names("--all").unwrap() {

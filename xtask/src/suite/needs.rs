@@ -18,7 +18,6 @@ pub enum Need {
     NodePackages,
     Clients,
     Linters,
-    SemverChecks,
     /// A JDK, Maven, `venv`, and `curl` and `sqlite3` for the outbox exercise. Each example installs its own libraries.
     ExampleTools,
     /// PostgreSQL's server programs, for the Debezium example.
@@ -62,7 +61,6 @@ impl Need {
             Need::DockerCompose => setup::docker_compose(),
             Need::Clients => clients::install(),
             Need::Linters => scripts::install_linters(),
-            Need::SemverChecks => super::api::install_checker(),
             Need::Binary => binary::build(),
             Need::ReleaseBinary => {
                 run("release build", &mut cargo(&["build", "--locked", "--release", "--package", "ottla-native"]))
@@ -107,7 +105,6 @@ impl Need {
             Need::CrossTools => {
                 Some("Rust targets with rustup, and zig and glibc, with pip and micromamba, into target/")
             }
-            Need::SemverChecks => Some("cargo-semver-checks, with cargo, into target/"),
             Need::ExampleTools => Some("the examples' libraries, with pip and Maven, into examples/target/ and ~/.m2/"),
             _ => None,
         }

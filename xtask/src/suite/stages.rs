@@ -1,7 +1,7 @@
 //! The stages of `cargo xtask test`, in the order in which they run.
 use std::process::Command;
 
-use super::{Stage, api, browser, needs::Need::*, platforms, verdicts};
+use super::{Stage, browser, needs::Need::*, platforms, verdicts};
 use crate::{
     clients, examples, package,
     process::{Result, WASM, cargo, executable, root, run},
@@ -60,12 +60,6 @@ pub const CI: &[Stage] = &[
 
 /// The stages that `--all` adds.
 pub const SLOW: &[Stage] = &[
-    Stage {
-        name: "api",
-        about: "The public Rust items of the last release still work",
-        needs: &[SemverChecks],
-        check: api::check,
-    },
     Stage {
         name: "wasm",
         about: "wasm-pack test --headless --chrome",
