@@ -5,12 +5,8 @@
 
 pub use ottla_view::envelope as message;
 #[cfg(target_arch = "wasm32")]
-pub use ottla_window::{client, page, tab_lock, visibility};
+pub use ottla_window::{client, page, visibility};
 pub use ottla_window::{failures, last_run};
 pub use ottla_worker::{engine, store};
 #[cfg(target_arch = "wasm32")]
-pub use ottla_worker::{host, port as worker};
-
-#[cfg(target_arch = "wasm32")]
-#[allow(deprecated)]
-pub use ottla_window::sight;
+pub use ottla_worker::{host, port as worker, tab_lock};

@@ -16,8 +16,6 @@ fn former_types_and_constants_are_aliases() {
     assert!(is_same::<ottla_lab::Dealings, ottla_lab::ClientHistory>());
     assert!(is_same::<ottla_lab::Book, ottla_lab::OrderLedger>());
     assert!(is_same::<ottla_lesson::Patience, ottla_lesson::AutoPause>());
-    assert!(is_same::<ottla::store::Kept, ottla::store::StoredLab>());
-    assert!(is_same::<ottla::store::first::FirstFile, ottla::store::format_1::Format1File>());
     assert_eq!(ottla_view::Deed::Polled, ottla_view::ClientEvent::Polled);
     assert_eq!(ottla_lab::MOST_EXPORTED_BYTES, ottla_lab::MAX_EXPORTED_BYTES);
 }

@@ -123,7 +123,6 @@ fn summarize(view: &LabView) -> Value {
 /// Shares a run and checks the link in another engine. Returns the entry for `ten.json`.
 fn share_and_open(case: &Case) -> Value {
     let mut engine = play(case);
-    let final_hash = engine.lab().state_hash();
     if case.rewind_s > 0 {
         engine.handle_request(
             &HistoryRequest::Visit { at_us: engine.lab().now().as_micros() - case.rewind_s * 1_000_000 }.into(),
@@ -131,7 +130,7 @@ fn share_and_open(case: &Case) -> Value {
     }
     let caption = if case.caption.is_empty() { case.name } else { case.caption };
     let answer = engine.handle_request(&HistoryRequest::Share { says: caption.to_owned(), with_lesson: true }.into());
-    let [Update::History(HistoryUpdate::Link(Ok(link)))] = answer.as_slice() else {
+    let [Update::History(HistoryUpdate::Link { link: Ok(link), .. })] = answer.as_slice() else {
         panic!("{}: {answer:?}", case.name)
     };
     let (mut other, target) = Engine::open_link(link).unwrap();
@@ -141,7 +140,7 @@ fn share_and_open(case: &Case) -> Value {
     assert_eq!(updates[0], HistoryUpdate::Linked { says: caption.to_owned(), lesson }.into(), "{}", case.name);
     assert_eq!(other.lab().state_hash(), engine.lab().state_hash(), "{}: the link opens in another state", case.name);
     let replayed = Lab::replay(&Link::parse(link).unwrap().journal).unwrap();
-    assert_eq!(replayed.state_hash(), final_hash, "{}: `ottla replay` ends in another state", case.name);
+    assert_eq!(replayed.state_hash(), engine.lab().state_hash(), "{}: `ottla replay` ends in another state", case.name);
     json!({ "name": case.name, "link": link, "says": caption, "sees": summarize(&other.lab().view()) })
 }
 

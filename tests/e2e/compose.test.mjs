@@ -38,6 +38,22 @@ test('a broken file is traced to its line, fixed, and used in the lab', async (t
   assert.deepEqual(errors, []);
 });
 
+test('the lab gets only the variables that its servers use', ONLY_WHOLE, async (t) => {
+  const { page, errors } = await openCompose(t);
+  const file = `${FIXED.replace('"9092:', '"${PORT}:')}      INLINE: hunter2\n      STRIPE_KEY: \${STRIPE_KEY:?}\n`;
+  await choose(page, ['compose.yaml', Buffer.from(file)], ['.env', Buffer.from('STRIPE_KEY=hunter2\nBASE=909\nPORT=${BASE}2\n')]);
+  await isInState(page, 'works');
+  await page.getByText('only the variables that its servers use').waitFor();
+  await button(page, 'Open this cluster in the lab').click();
+  await inScrollback(page, 1, 'docker compose up -d');
+  await idle(page, 1);
+  await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic orders`);
+  await sees(page, 1, 'Created topic orders');
+  await type(page, 1, 'echo "$(cat .env), $(cat compose.yaml .env | grep -c hunter) secrets"');
+  await sees(page, 1, 'PORT="9092", 0 secrets');
+  assert.deepEqual(errors, []);
+});
+
 test('an edit makes the result stale, and a fix can be undone after a reload', ONLY_WHOLE, async (t) => {
   const { page, errors } = await openCompose(t, { path: '#/compose' });
   await button(page, 'Try an example').click();
@@ -135,7 +151,8 @@ test('a saved sandbox is replaced only on request, and the new one survives a re
   await acknowledged(page, 'saved');
   await page.goto(`${url}compose.html`);
   await page.getByRole('textbox').waitFor();
-  await page.evaluate(paste, FIXED.replace('image: postgres:17', 'image: postgres:17\n    environment:\n      POSTGRES_PASSWORD: hunter2'));
+  await page.evaluate(paste, FIXED.replace('image: postgres:17', 'image: postgres:17\n    environment:\n      POSTGRES_PASSWORD: hunter2')
+    .replace('KAFKA_NODE_ID: 1', 'KAFKA_NODE_ID: 1\n      KAFKA_SSL_KEY_PASSWORD: hunter3'));
   await button(page, 'Open this cluster in the lab').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
   await type(page, 1, 'rev mine.txt');
@@ -152,7 +169,8 @@ test('a saved sandbox is replaced only on request, and the new one survives a re
   await type(page, 1, 'docker compose ps');
   await sees(page, 1, 'apache/kafka:4.3.1');
   await mainMenu(page, 'Share');
-  await page.getByRole('alertdialog').getByText('POSTGRES_PASSWORD').waitFor();
+  await page.getByRole('alertdialog').getByText('KAFKA_SSL_KEY_PASSWORD').waitFor();
+  assert.doesNotMatch(await page.getByRole('alertdialog').innerText(), /POSTGRES_PASSWORD/);
   assert.deepEqual(errors, []);
 });
 

@@ -13,6 +13,7 @@ export async function fakeEngine(page, messages) {
   const script = (visit) => `
     const post = (message) => postMessage(JSON.stringify({ Message: message }));
     const messages = ${JSON.stringify(messages)};
+    const contents = { files: [], lines: [], setup: [], settings: [], has_disks: false, is_comparison: false };
     const begin = (lesson) => messages.forEach((message) => {
       post(message.opened ? { opened: { ...message.opened, lesson, restored: ${visit > 0} } } : message);
     });
@@ -21,8 +22,7 @@ export async function fakeEngine(page, messages) {
       if (typeof data !== 'string') return; // the engine's module
       const message = JSON.parse(data);
       if (message.await_applied) post({ applied: message.await_applied });
-      const opens = message.open ?? message.open_lesson;
-      if (opens) begin(opens.lesson);
+      if (message.open) begin(message.open.lesson);
       if (message === 'try_again') {
         post({ again: { terminals: 2 } });
         messages.filter((message) => !message.opened).forEach(post);
@@ -55,7 +55,8 @@ export async function fakeEngine(page, messages) {
       if (message.visit) waiting ? waiting.push(visit) : visit();
       if (message === 'undo') look(messages.find((message) => message.line).line.moments.findLast((moment) => moment.what.did).at_us, true);
       if (message === 'now') { post('back_now'); turn(view.now_us); }
-      if (message.share) post({ link: { Ok: '${LINK}' } });
+      if (message === 'list_run_contents') post({ run_contents: contents });
+      if (message.share) post({ link: { link: { Ok: '${LINK}' }, contents } });
       const typed = message.input?.type;
       if (typed) post({ terminal: [
         { terminal: typed.terminal, stream: 'typed', text: typed.text + '\\n' },

@@ -201,7 +201,6 @@ test('a tab that waits for the chunk does not take the storage back from another
 
   const second = await first.context().newPage();
   await second.goto(`${url}#/sandbox`);
-  await second.getByRole('button', { name: 'Use this tab' }).click();
   await topic(second, 'precious').waitFor();
   await type(second, 1, `kafka-topics.sh ${SERVER} --create --topic second`);
   await sees(second, 1, 'Created topic second.');

@@ -50,9 +50,9 @@ for (const colorScheme of ['light', 'dark']) {
   });
 }
 
-test('the lesson opens first, with the lock', async (t) => {
+test('the lesson opens first', async (t) => {
   const { page, sent } = await start(t);
-  await told(page, sent, { open: { lesson: 'first-records', owns_storage: true } });
+  await told(page, sent, { open: { lesson: 'first-records' } });
 });
 
 test('a line goes to the engine and comes back as text', async (t) => {
@@ -408,10 +408,10 @@ test('lessons are links', async (t) => {
   await shot(page, 'ui-lessons');
   assert.deepEqual(await violations(page), []);
   await dialog.getByRole('link', { name: /Sandbox/ }).click();
-  await told(page, sent, { open_lesson: { lesson: null } });
+  await told(page, sent, { open: { lesson: null } });
   await retry(() => assert.match(page.url(), /#\/sandbox$/));
   await page.goBack();
-  await told(page, sent, { open_lesson: { lesson: 'first-records' } });
+  await told(page, sent, { open: { lesson: 'first-records' } });
 });
 
 test('keys mean the same on a busy page, which carries them out late', async (t) => {
@@ -504,16 +504,17 @@ test('panes are sized by pointer', async (t) => {
 });
 
 test('a second tab can take over', async (t) => {
-  const { page, sent } = await start(t, { messages: [...busy(), { notice: 'second_tab' }, { notice: 'storage_full' }] });
+  const { page, sent } = await start(t, { messages: [...busy(), { saving: 'other_tab' }, { notice: 'astray' }] });
   await shot(page, 'ui-notices');
   assert.deepEqual(await violations(page), []);
   sent.length = 0;
   await page.getByRole('button', { name: 'Use this tab' }).click();
-  await told(page, sent, { open: { lesson: 'first-records', owns_storage: true } });
+  await told(page, sent, 'take_over');
 });
 
 test('the run is offered as a file', async (t) => {
-  const { page, sent } = await start(t, { messages: [...busy(), { notice: 'storage_full' }] });
+  const { page, sent } = await start(t, { messages: [...busy(), { saving: 'full' }] });
+  await page.getByRole('button', { name: 'Show saved labs' }).click();
   await page.getByRole('button', { name: 'Download run' }).click();
   await told(page, sent, 'download_journal');
   const download = page.waitForEvent('download');

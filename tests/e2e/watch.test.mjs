@@ -33,6 +33,10 @@ test('an engine that keeps failing is given up, and its lab is saved or begun af
   await page.getByText('saved disks').first().waitFor();
   const offered = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download failed run' }).click();
+  await page.getByRole('dialog').getByText('Typed lines').click();
+  await page.getByRole('dialog').getByText('echo led to it').waitFor();
+  await page.getByRole('dialog').getByRole('button', { name: 'Download run' }).click();
+  await page.keyboard.press('Escape');
   const run = await readFile(await (await offered).path(), 'utf8');
   assert.match(run, /echo led to it/);
   assert.match(run.trimEnd().split('\n').at(-1), /panicked at .*asked to/);

@@ -8,8 +8,8 @@ import { query } from './engine.js';
 /**
  * @typedef {import('../types/worker.js').LabFile} LabFile
  * @typedef {import('./types.js').Problem} Problem
- * @typedef {{ text: string, version: number | null }} Edit `version` is that of the file that was edited. A tab's version also changes when
- * its own text is saved, so it is `null` until the first state after the edit.
+ * @typedef {{ text: string, version: number | null, number: number | null }} Edit `version` is that of the file that was edited. A tab's version also changes when
+ * its own text is saved, so it is `null` until the first state after the edit. `number` is that of the stored lab.
  */
 
 /** How long an accepted edit stays in local storage. */
@@ -20,6 +20,9 @@ const BACKUP_MS = 5_000;
  * @param {string} text
  */
 const wellFormed = (text) => text.replace(/\p{Surrogate}/gu, '\ufffd');
+
+/** Whether the lab is being saved; see `src/site/ui/src/state/saving.rs`. */
+export const saveState = () => document.documentElement.dataset.saving;
 
 /** The source files of a lab, and the other text files that are open. */
 export class Files {
@@ -45,16 +48,22 @@ export class Files {
   constructor(state) {
     this.#state = state;
     this.update(state);
-    for (const [path, edit] of Object.entries((state.is_stored && stored(this.#key)) || {})) {
+    for (const [path, edit] of Object.entries((this.#hasBackup && stored(this.#key)) || {})) {
       // After a change from a terminal, the backup is out of date.
       const isCurrent = edit?.version === null ? state.tabs.includes(path) : edit?.version === this.#version(path);
-      if (typeof edit?.text === 'string' && isCurrent) this.edit(path, edit.text);
+      const isOfThisLab = (edit?.number ?? state.number) === state.number;
+      if (typeof edit?.text === 'string' && isCurrent && isOfThisLab) this.edit(path, edit.text);
     }
     this.#writeBackup();
   }
 
   get #key() {
     return `ottla-code:${this.#state.lab}`;
+  }
+
+  /** A lesson has one backup, which belongs to the tab that has its lab. */
+  get #hasBackup() {
+    return this.#state.number !== null && saveState() !== 'other_tab';
   }
 
   get paths() {
@@ -121,7 +130,7 @@ export class Files {
    * @param {string} text
    */
   edit(path, text) {
-    const edit = { text, version: this.#state.tabs.includes(path) ? null : this.#version(path) };
+    const edit = { text, version: this.#state.tabs.includes(path) ? null : this.#version(path), number: this.#state.number };
     this.#pending.set(path, edit);
     this.#backup.set(path, edit);
     this.#refusals.delete(path);
@@ -138,7 +147,7 @@ export class Files {
    */
   async create(path, text) {
     if (this.paths.includes(path)) return 'exists';
-    const { error } = await query({ edit: { lab: this.#state.lab, path, text } });
+    const { error } = await this.#sendEdit(path, text);
     if (!error) this.#accept(path, text);
     return error;
   }
@@ -172,9 +181,17 @@ export class Files {
     const isTooLarge = new Blob([edit.text]).size > this.maxBytes(path);
     const text = wellFormed(edit.text);
     /** @type {Promise<{ error: import('./types.js').EditError | null }>} */
-    const response = this.#responses.get(edit) ?? (isTooLarge ? Promise.resolve({ error: 'too_large' }) : query({ edit: { lab: this.#state.lab, path, text } }));
+    const response = this.#responses.get(edit) ?? (isTooLarge ? Promise.resolve({ error: 'too_large' }) : this.#sendEdit(path, text));
     this.#responses.set(edit, response);
     return response;
+  }
+
+  /**
+   * @param {string} path
+   * @param {string} text
+   */
+  #sendEdit(path, text) {
+    return query({ edit: { lab: this.#state.lab, generation: this.#state.generation, path, text } });
   }
 
   async #sendAll() {
@@ -208,7 +225,7 @@ export class Files {
   }
 
   #writeBackup() {
-    if (!this.#state.is_stored) return;
+    if (!this.#hasBackup) return;
     const key = this.#key + (Reflect.get(globalThis, 'ottlaStorageSuffix') ?? '');
     try {
       if (this.#backup.size > 0) localStorage.setItem(key, JSON.stringify(Object.fromEntries(this.#backup)));

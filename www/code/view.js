@@ -6,7 +6,7 @@ import { button } from './controls.js';
 import { download } from './download.js';
 import { Editor } from './editor.js';
 import { closeView, isRunnable, query, run, stop } from './engine.js';
-import { Files } from './files.js';
+import { Files, saveState } from './files.js';
 import { prefersJava, rememberLanguage } from './language.js';
 import { t } from './messages.js';
 import { NewFileForm, TEMPLATE, describeProblem } from './new-file.js';
@@ -131,7 +131,7 @@ export class CodeView {
     const state = await this.#queryState(digest);
     if (state.error || files !== this.#files || changes !== files.changes) return false;
     const before = this.#state;
-    if (state.lab !== before.lab || state.lesson !== before.lesson) return this.#openLab();
+    if (state.lab !== before.lab || state.lesson !== before.lesson || state.generation !== before.generation) return this.#openLab();
     files.update(state);
     files.send();
     this.#state = state;
@@ -435,9 +435,10 @@ export class CodeView {
     const reset = () => this.#replace(file?.starter ?? '', t('code-was-reset'));
     // A challenge's screen has the tabs, and every command and check sees the editor's text.
     const isBare = this.node.toggleAttribute('data-bare', this.node.closest('.work') !== null);
+    const isLabSaved = saveState() === 'saved' || saveState() === 'other_tab';
     const canSave = !isBare && hasText && (this.#isTab || this.#awaited !== undefined);
     patch(this.#tools,
-      h('span', { class: 'saved' }, isBare && hasText && !this.#files.problem(this.#path) && t('code-saved-automatically'), canSave && (this.#isSaved ? !this.#awaited && t('code-saved') : t('code-not-saved'))),
+      h('span', { class: 'saved' }, isBare && hasText && !this.#files.problem(this.#path) && t(isLabSaved ? 'code-saved-automatically' : 'code-not-saved'), canSave && (this.#isSaved ? !this.#awaited && t('code-saved') : t('code-not-saved'))),
       canSave && button(t('code-save'), () => this.#save(), { class: 'is-quiet' }),
       file?.java && h('div', { class: 'switch', role: 'group', 'aria-label': t('code-language') }, language('Python', false), language('Java', true)),
       file && button(t('code-reset'), reset, { class: 'is-quiet', label: t('code-reset-label'), isDisabled: java !== undefined }),

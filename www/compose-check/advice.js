@@ -5,13 +5,14 @@ import { t } from './messages.js';
 import { sentence } from './parts.js';
 
 /** @import { ChangedLine, ComposeFix, ComposeProblem, ComposeReport, SkippedService } from '../types/compose.js' */
+/** @import { Files } from './checker.js' */
 /** @import { AppliedFix } from './saved.js' */
 
 /**
  * @typedef {object} Actions
  * @property {(fix: ComposeFix) => void} apply
  * @property {(fix: AppliedFix) => void} undo
- * @property {(version: string) => void} openLab
+ * @property {(files: Files, version: string) => void} openLab
  * @property {(line: number) => void} goToLine
  * @property {(text: string) => void} notify
  */
@@ -102,18 +103,20 @@ const lessonLink = (id) => h('a', { class: 'site-link', href: `./#/lesson/${id}`
 
 /**
  * @param {ComposeReport} report
+ * @param {Files | null} labFiles
  * @param {AppliedFix | undefined} applied The fix that produced the checked file.
  * @param {Actions} actions
  */
-export function advice({ problem, fix, usage, version, containers, is_docker_run: isCommand }, applied, actions) {
+export function advice({ problem, fix, usage, version, containers, is_docker_run: isCommand }, labFiles, applied, actions) {
   const fixed = problem ? undefined : applied;
   const command = ['docker compose up -d', ...fixed?.services ?? []].join(' ');
   const labStyle = problem ? 'site-button is-quiet' : fixed ? 'site-link' : 'site-button is-primary';
+  const canOpen = labFiles !== null && version !== null && containers.length > 0 && !isCommand;
   const controls = [
     fix && button(t('apply'), 'site-button is-primary', () => actions.apply(fix)),
     fixed && copyButton(t(isCommand ? 'copy-command' : 'copy-file'), 'site-button is-primary', fixed.after, actions),
     problem?.lesson && lessonLink(problem.lesson),
-    version !== null && containers.length > 0 && !isCommand && button(t('open-lab'), labStyle, () => actions.openLab(version)),
+    canOpen && button(t('open-lab'), labStyle, () => actions.openLab(labFiles, version)),
     applied && button(t('undo'), 'site-button is-quiet', () => actions.undo(applied)),
   ].filter(Boolean);
   const content = [
@@ -122,6 +125,7 @@ export function advice({ problem, fix, usage, version, containers, is_docker_run
     !problem && usage && h('p', {}, sentence(usage)),
     ...fixed && !isCommand ? [h('p', {}, t('recreate', { count: fixed.services.length })), snippet([command], command, actions)] : [],
     controls.length > 0 && h('div', { class: 'compose-actions' }, controls),
+    canOpen && h('p', { class: 'compose-omitted' }, t('open-lab-omitted')),
   ].filter(Boolean);
   return content.length > 0 && h('div', { class: 'site-card compose-advice' }, content);
 }

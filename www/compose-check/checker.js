@@ -5,7 +5,8 @@ import { loadChunk, loadEngine, waitForChunk } from '../engine-loader.js';
 
 /**
  * @typedef {{ compose: string, env: string }} Files
- * @typedef {{ report: ComposeReport } | { failure: 'download' | 'crash', reason: string }} Outcome
+ * @typedef {{ report: ComposeReport, labFiles: Files | null }} Checked `labFiles` have only what the lab runs, if it can run the file.
+ * @typedef {Checked | { failure: 'download' | 'crash', reason: string }} Outcome
  */
 
 export class Checker {
@@ -73,7 +74,7 @@ export class Checker {
         this.#isReady = true;
         if (this.pending) worker.postMessage({ check: this.pending });
       } else if (data.report) {
-        this.#finish({ report: JSON.parse(data.report) });
+        this.#finish({ report: JSON.parse(data.report), labFiles: JSON.parse(data.labFiles) });
       }
     };
     loadEngine().then(async (engine) => {

@@ -37,6 +37,7 @@ export type Variables = {
   'not-text': 'name';
   'open-lab': never;
   'open-lab-failed': never;
+  'open-lab-omitted': never;
   'other-env': 'name';
   'passed': never;
   'paste-compose': never;

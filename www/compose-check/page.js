@@ -15,7 +15,7 @@ import { sentence, sign } from './parts.js';
 import { loadDraft, offerToLab, saveDraft, withdrawFromLab } from './saved.js';
 
 /** @import { ComposeReport } from '../types/compose.js' */
-/** @import { Files, Outcome } from './checker.js' */
+/** @import { Checked, Files, Outcome } from './checker.js' */
 
 /** @type {Record<ComposeReport['verdict'], import('./parts.js').Status>} */
 const SIGNS = { works: 'passed', fails: 'failed', invalid: 'failed', depends_on_machine: 'unsure', out_of_scope: 'unsure' };
@@ -51,8 +51,8 @@ const actions = {
     runInstead(text);
   },
   undo: ({ before }) => runInstead(before),
-  openLab(version) {
-    if (offerToLab(pane.files, version)) location.assign('./#/sandbox');
+  openLab(files, version) {
+    if (offerToLab(files, version)) location.assign('./#/sandbox');
     else notify(t('open-lab-failed'));
   },
   goToLine: (line) => pane.focus(line),
@@ -71,21 +71,21 @@ function run() {
 function show(files, outcome) {
   shown = { files, outcome };
   const hadFocus = findings.contains(document.activeElement);
-  findings.replaceChildren(h('div', {}, 'report' in outcome ? reportParts(outcome.report, files) : failureCard(outcome)));
+  findings.replaceChildren(h('div', {}, 'report' in outcome ? reportParts(outcome, files) : failureCard(outcome)));
   update();
   if (hadFocus) headline.focus({ preventScroll: true });
   find('.compose-result').scrollTo(0, 0);
 }
 
 /**
- * @param {ComposeReport} report
+ * @param {Checked} checked
  * @param {Files} files
  */
-const reportParts = (report, files) => [
+const reportParts = ({ report, labFiles }, files) => [
   imageWarning(report, actions),
   notes(report, actions),
   report.containers.length > 0 && diagram(report),
-  advice(report, fixOf(files), actions),
+  advice(report, labFiles, fixOf(files), actions),
   report.attempts.length > 0 && attemptTable(report.attempts),
   skipped(report.skipped),
 ];

@@ -42,7 +42,7 @@ class Run {
 
   /** @param {any} envelope A `FromWorker<Update>` (`src/simulation/view/src/envelope.rs`). */
   #receive(envelope) {
-    if (envelope === 'Ready') this.send({ open: { lesson: null, owns_storage: false } });
+    if (envelope === 'Ready') this.send('open_temporary');
     else if (!envelope.Message) this.#onEnd(false);
     else if (envelope.Message.opened) this.#begin();
     else if (envelope.Message.diagram) this.#show(envelope.Message.diagram.lab);

@@ -48,9 +48,9 @@ export type State = {
  */
 lab: string | null, lesson: string | null,
 /**
- * Whether this tab saves the lab.
+ * The number under which this tab saves the lab, if it does.
  */
-is_stored: boolean,
+number: number | null,
 /**
  * The size limit of a source file.
  */

@@ -77,6 +77,7 @@ copied = Copied
 copy-failed = The browser refused to copy. Select the text and copy it yourself.
 open-lab = Open this cluster in the lab
 open-lab-failed = The lab cannot receive the file, because this browser’s storage is blocked or full. Upload the file in the sandbox instead.
+open-lab-omitted = The lab gets no comments, no commands of other services, and only the variables that its servers use.
 go-to-line = Line { $line }
 skipped = Skipped:
 skipped-group = { $services } ({ $reason })

@@ -36,7 +36,7 @@ lesson-broker-settings = Broker settings (optional)
 lesson-broker-settings-about = One name=value per line, as in server.properties. They apply to all brokers and controllers.
 lesson-cluster-refused = The cluster was not created. Your current lab is unchanged.
 lesson-compose-title = Run your Compose file in the sandbox?
-lesson-compose-about = Its cluster replaces your saved sandbox, including the topics and files there. To keep it, cancel and download it under Saved labs in Settings.
+lesson-compose-about = Its cluster replaces your sandbox. If you have worked in that, it is archived under Saved labs in Settings.
 lesson-compose-replace = Replace sandbox
 lesson-run-command = Run in terminal { $number }: { $command }
 lesson-hint-first = Show a hint

@@ -4,8 +4,7 @@ error-storage-unavailable = browser storage is not available for this page
 error-storage-full = the browser's storage is full
 error-storage-blocked = another tab has the storage open
 error-storage-newer = the labs were saved by a newer version of Ottla; reload the page to update
-error-storage-taken = another tab is writing to the storage
-error-storage-cleared = the storage was cleared
+error-storage-taken = another tab has changed the lab
 error-storage-failed = storage error: { $reason }
 error-file-foreign = it is not an Ottla lab file
 error-file-truncated = the file is truncated
@@ -17,15 +16,9 @@ error-lab-disk-missing = part of its disk data is missing
 error-lab-no-state = it contains no saved state
 error-storage-foreign = the storage contains data that Ottla did not write
 error-storage-rolled-back = the transaction was rolled back
-error-no-lab = there is no saved lab with the key { $key }
 error-file-unreadable = the browser cannot read the file
 error-export-memory = the browser does not have enough memory to create the file
 error-no-lesson = the lesson does not exist
-error-replaced-by-file = it was replaced by a lab opened from a file
-error-replaced-by-variant = another variant of the challenge was opened
-error-replaced-by-restart = its incident had ended and was restarted
-error-replaced-by-revision = a new version of the lesson was started
-error-replaced = it was replaced by another lab
 error-lesson-setup = the lesson's setup command failed: { $script }
 error-journal-too-large = the file is larger than { $limit } MiB
 error-too-many-terminals = the run has { $terminals } terminals; the maximum is { $limit }
@@ -35,3 +28,16 @@ error-lesson-cluster = The lesson's own commands do not reach this step, so your
 
 followed-producer = Producer
 followed-consumer = Consumer
+
+## Why a lab was archived
+
+archived-by-file = it was replaced by a lab opened from a file
+archived-by-variant = another variant of the challenge was opened
+archived-by-incident = its incident had ended and was restarted
+archived-by-restart = its lesson was restarted
+archived-by-revision = a new version of the lesson was started
+archived-by-cluster = it was replaced by a new cluster
+archived-by-lab = it was replaced by another lab
+archived-by-tab = it was replaced by the lab of another tab
+archived-copy = it was changed in a second tab
+archived-incomplete = it was not saved completely

@@ -3,7 +3,7 @@
 //!
 //! `yaml` builds a tree, or `docker_run` does from a command line. `file` reads the services from it as Compose does, `validate`
 //! finds what else Compose rejects, `cluster` decides which services run, and `image` models the start scripts. `edit` changes
-//! the text of a file.
+//! the text of a file, and `reduce` writes one with only what a lab runs.
 
 mod cluster;
 mod docker_run;
@@ -17,6 +17,7 @@ mod messages {
 }
 mod notices;
 mod project;
+mod reduce;
 mod server;
 #[cfg(test)]
 mod tests;
@@ -30,6 +31,7 @@ pub use project::{
     CommandFault, CommandText, ComposeError, Inputs, MovedImage, Notice, Project, PublishedPort, Role, Service,
     SkipReason, Variable,
 };
+pub use reduce::{Reduced, reduce};
 pub use server::{Image, InitialTopic, Persistence, Property, Refusal, RefusalCause, Release, Server};
 
 /// Reads a Compose file or `docker run` commands, in any encoding that [`ottla_text::text_of`] accepts.

@@ -24,7 +24,7 @@ pub use lab::faults::{FaultCommand, FaultTarget};
 pub use lab::link::{Link, LinkError};
 pub use lab::load;
 pub use lab::replay::{ENGINE_VERSION, LabJournal, recorded_hash};
-pub use lab::{DiskFiles, Lab, Spawned, uploaded_bytes};
+pub use lab::{DiskFiles, Lab, Spawned, journal_contents};
 pub use machines::disks::{DISK_BUDGET_BYTES, DiskContents};
 pub use machines::docker::DockerError;
 pub use machines::networks::ExternalListener;
@@ -42,7 +42,7 @@ pub use observers::history::{Action, ActionId, InjectedFault, ProgramRun, TypedL
 pub use observers::ledger::{FailoverBatch, Ledger};
 pub use observers::monitor::{Harm, HarmKind};
 pub use observers::{metrics, python_exits::MAX_EDITED_FILES};
-pub use ottla_compose::Inputs as ComposeInputs;
+pub use ottla_compose::{Inputs as ComposeInputs, reduce as reduce_compose};
 pub use ottla_shell::parse_properties;
 pub use ottla_shell::{
     Cause, CommandInfo, Document, Documents, Entry, OrderLedger, commands, is_command, lang, manual,

@@ -10,6 +10,7 @@ mod command_detection;
 mod compact_json;
 mod compat;
 pub mod connect;
+mod contents;
 mod diagram;
 pub mod envelope;
 mod event;
@@ -51,6 +52,7 @@ pub use cluster::{
     replicas,
 };
 pub use command_detection::is_command;
+pub use contents::{RunContents, RunFile};
 pub use diagram::{ActorCard, DiagramView, ExitedProgram};
 pub use event::{
     Change, ClientEvent, EventKind, Fault, FaultKind, MissedDeadline, PartitionChange, QuorumRole, Reason,

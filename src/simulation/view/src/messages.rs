@@ -21,8 +21,6 @@ mod terminal;
 mod why;
 mod worker;
 
-#[allow(deprecated)]
-pub use crate::compat::{FromEngine, ToEngine};
 pub use attempt::{AttemptRequest, AttemptUpdate, Leftovers};
 pub use challenge::{
     ChallengeRequest, ChallengeUpdate, ChallengeVariant, CheckOutcome, CheckReport, RequirementReport,
@@ -41,7 +39,7 @@ pub use lesson::{GoalRow, LessonRequest, LessonUpdate};
 pub use moments::MomentRequest;
 pub use notice::{Notice, RecoveryReason};
 pub use resume::{ResumeRequest, ResumeUpdate};
-pub use session::{ClusterSpec, CommandName, LabsRequest, SavedLab, SessionRequest, SessionUpdate};
+pub use session::{ClusterSpec, CommandName, LabsRequest, SaveState, SavedLab, SessionRequest, SessionUpdate};
 pub use step::{Recovery, StepPhase, StepResult, StepVerdict};
 pub use terminal::{InputRequest, LeaderChange, TerminalUpdate};
 pub use why::{WhyRequest, WhyUpdate};

@@ -1,9 +1,7 @@
 //! The messages between the UI and the window program that hosts it.
 //!
-//! Components never access the worker or the tab lock directly, so they can be rendered without either.
+//! Components never access the worker directly, so they can be rendered without it.
 
-#[allow(deprecated)]
-pub use crate::compat::{HostEvent, HostRequest};
 use crate::{
     messages::msg,
     protocol::{Request, Update},
@@ -35,20 +33,17 @@ pub enum WindowEvent {
     ForgetsSoon,
     /// A newer build of the site is ready.
     Newer,
-    /// Reports which tab owns the saved lab.
-    Storage {
-        /// Whether this tab owns it.
-        owned: bool,
-    },
 }
 
 /// A request from the UI to the host.
 #[derive(Clone, Debug, PartialEq)]
 pub enum WindowRequest {
-    /// Opens a lesson (`None` for the sandbox) once ownership of the saved lab is known. This is the first request.
+    /// Opens the page's first lab. This is the first request.
     Open {
-        /// The lesson's id.
+        /// The id of the user's lesson; `None` is the sandbox.
         lesson: Option<String>,
+        /// The shared run to open instead.
+        link: Option<String>,
     },
     /// Fetches the text of a lesson.
     Text {
@@ -59,8 +54,6 @@ pub enum WindowRequest {
     Engine(Request),
     /// Opens a lab from a file.
     OpenFile(web_sys::File),
-    /// Takes over the saved lab from another tab and opens it here.
-    TakeOver,
     /// Restarts the engine after automatic restarts have stopped.
     Restart,
     /// Saves the lab and reloads the page with the newer build.

@@ -3,7 +3,6 @@
 //! The window program mounts the UI and connects it to the engine's worker. The UI does not run the cluster: it
 //! displays the snapshots (views) that the engine sends, and sends the user's input back.
 
-mod compat;
 mod course;
 mod dom;
 pub mod host;

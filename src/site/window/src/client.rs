@@ -16,9 +16,6 @@ use ottla_view::envelope::{FromWorker, decode, encode};
 
 use crate::messages::msg;
 
-#[allow(deprecated)]
-pub use crate::compat::Death;
-
 /// How long the `error` event waits for the panic message, which arrives separately, in milliseconds.
 const PANIC_MESSAGE_WAIT_MS: u32 = 100;
 

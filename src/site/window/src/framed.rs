@@ -3,9 +3,6 @@
 //! Any site can receive them, so they contain only the goals and the results of challenges. They never contain
 //! input or output.
 
-#[cfg(target_arch = "wasm32")]
-#[allow(deprecated)]
-pub use crate::compat::tell;
 use ottla_view::messages::GoalRow;
 use serde_json::{Value, json};
 

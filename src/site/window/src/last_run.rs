@@ -37,7 +37,7 @@ impl LastRun {
         match message {
             WorkerUpdate::Session(SessionUpdate::Opened { .. })
             | WorkerUpdate::Lesson(LessonUpdate::Again { .. })
-            | WorkerUpdate::History(HistoryUpdate::Begun)
+            | WorkerUpdate::History(HistoryUpdate::Begun { .. })
             | WorkerUpdate::History(HistoryUpdate::GoesOnWith { .. }) => *self = Self::default(),
             WorkerUpdate::Session(SessionUpdate::Run(lines)) => self.lines.extend_from_slice(lines),
             WorkerUpdate::Diagram(DiagramUpdate::Shown(view)) => self.now_us = view.now_us,

@@ -7,7 +7,6 @@
 mod automation;
 #[cfg(target_arch = "wasm32")]
 pub mod client;
-mod compat;
 pub mod failures;
 pub mod framed;
 pub mod last_run;
@@ -24,12 +23,6 @@ mod page_cache;
 #[cfg(target_arch = "wasm32")]
 mod persistence;
 #[cfg(target_arch = "wasm32")]
-pub mod tab_lock;
-#[cfg(target_arch = "wasm32")]
 mod update;
 #[cfg(target_arch = "wasm32")]
 pub mod visibility;
-
-#[cfg(target_arch = "wasm32")]
-#[allow(deprecated)]
-pub use crate::compat::sight;

@@ -1,7 +1,6 @@
-//! Connects the UI, the engine's worker and the lock that decides which tab owns the saved lab.
+//! Connects the UI and the engine's worker.
 //!
-//! There is at most one worker, and it learns whether it owns the storage before it opens a lab. A crashed worker is
-//! replaced immediately. After repeated crashes, the replacement does not open a lab.
+//! There is at most one worker. A crashed one is replaced immediately. After repeated crashes, the replacement does not open a lab.
 
 use std::cell::{Cell, RefCell};
 
@@ -13,8 +12,8 @@ use ottla_ui::{
 use ottla_view::{
     LabInput,
     messages::{
-        ClockRequest, CodeUpdate, InputRequest, InspectUpdate, LessonUpdate, SessionRequest, SessionUpdate,
-        WorkerRequest, WorkerUpdate,
+        ClockRequest, CodeUpdate, InputRequest, InspectUpdate, LessonUpdate, Notice, SaveState, SessionRequest,
+        SessionUpdate, WorkerRequest, WorkerUpdate,
     },
 };
 use wasm_bindgen::{JsValue, prelude::wasm_bindgen};
@@ -27,13 +26,8 @@ use crate::{
     framed,
     last_run::LastRun,
     messages::msg,
-    page_cache, persistence, queries,
-    tab_lock::{self, Claim, TabLock},
-    update, visibility,
+    page_cache, persistence, queries, update, visibility,
 };
-
-/// The name of the lock that all tabs of the site share.
-const LOCK: &str = "ottla-lab";
 
 #[wasm_bindgen]
 extern "C" {
@@ -62,9 +56,12 @@ extern "C" {
 struct Window {
     page: RefCell<Option<Page>>,
     engine: RefCell<Option<Client<WorkerRequest>>>,
-    lock: RefCell<Option<TabLock>>,
+    saving: RefCell<SaveState>,
+    has_unsaved_work: Cell<bool>,
     /// The open lesson, which a replacement worker reopens.
     lesson: RefCell<Option<String>>,
+    /// Whether the worker runs or opens a shared or replayed run. A crash then says nothing about the user's own lab.
+    runs_temporary: Cell<bool>,
     failures: RefCell<Failures>,
     run: RefCell<LastRun>,
     /// The engine crashed repeatedly, so no lab is opened until the user asks for one.
@@ -88,7 +85,7 @@ pub fn start() {
         return ottla_ui::start_live_page(root);
     }
     spawn_engine();
-    page_cache::watch(stop_if_owner);
+    page_cache::watch(stop_if_saved);
     let page = Page::start_with_engine(root, handle_request, forward);
     WINDOW.with(|window| *window.page.borrow_mut() = Some(page));
     visibility::watch(|hidden| send(&ClockRequest::Hidden(hidden).into()));
@@ -106,9 +103,12 @@ pub fn start() {
 /// Handles a request from the UI.
 fn handle_request(request: WindowRequest) {
     match request {
-        WindowRequest::Open { lesson } => {
+        WindowRequest::Open { lesson, link } => {
             WINDOW.with(|window| *window.lesson.borrow_mut() = lesson);
-            spawn_local(claim_storage(false));
+            match link {
+                Some(link) => forward(SessionRequest::OpenLink(link).into()),
+                None => open_lab(),
+            }
         }
         WindowRequest::Text { lesson } => spawn_local(async move {
             let text = JsFuture::from(lesson_text(&lesson)).await.ok().and_then(|text| text.as_string());
@@ -121,7 +121,6 @@ fn handle_request(request: WindowRequest) {
             }
         }),
         WindowRequest::ReportChallenge(outcome) => framed::post_to_parent(&framed::challenge(&outcome)),
-        WindowRequest::TakeOver => spawn_local(claim_storage(true)),
         WindowRequest::Restart if WINDOW.with(|window| window.outdated.get()) => reload(),
         WindowRequest::Restart => restart_engine(),
         WindowRequest::Renew => {
@@ -133,43 +132,40 @@ fn handle_request(request: WindowRequest) {
 
 /// Passes a request from the UI to the engine.
 fn forward(message: WorkerRequest) {
-    if let WorkerRequest::Session(SessionRequest::OpenLesson { lesson }) = &message {
-        WINDOW.with(|window| window.lesson.borrow_mut().clone_from(lesson));
-    }
+    let message = WINDOW.with(|window| match message {
+        WorkerRequest::Session(SessionRequest::Open { ref lesson }) => {
+            window.lesson.borrow_mut().clone_from(lesson);
+            window.restarts_stopped.set(false);
+            message
+        }
+        WorkerRequest::Session(SessionRequest::OpenLink(_) | SessionRequest::OpenRun(_)) => {
+            window.runs_temporary.set(true);
+            message
+        }
+        // A worker that only lists labs does not know which one crashed.
+        WorkerRequest::Session(SessionRequest::Reset | SessionRequest::ResetTo(_))
+            if window.restarts_stopped.take() =>
+        {
+            let lesson = window.lesson.borrow().clone();
+            let is_own = !window.runs_temporary.get();
+            if is_own { SessionRequest::OpenReset { lesson } } else { SessionRequest::Open { lesson } }.into()
+        }
+        message => message,
+    });
     // The page opens terminals by itself; every other input comes from the learner.
     if matches!(&message, WorkerRequest::Input(InputRequest::Apply(input)) if *input != LabInput::OpenTerminal) {
         protect_storage();
     }
-    match message {
-        // A worker that only lists labs does not yet know whether it owns the storage.
-        WorkerRequest::Session(SessionRequest::OpenLesson { .. })
-            if WINDOW.with(|window| window.restarts_stopped.get()) =>
-        {
-            open_lab(false)
-        }
-        WorkerRequest::Session(SessionRequest::Reset) if WINDOW.with(|window| window.restarts_stopped.get()) => {
-            open_lab(true)
-        }
-        message => send(&message),
-    }
+    send(&message);
 }
 
-/// Requests the storage lock, then opens the saved lab, or an in-memory lab if the lock is taken. A takeover starts a
-/// new worker, because the current one runs a different lab.
-async fn claim_storage(take_over: bool) {
-    let lock = match tab_lock::claim(&ottla_ui::storage_name(LOCK), take_over, handle_lock_lost).await {
-        Claim::Granted(lock) => Some(lock),
-        Claim::Taken => None,
-    };
-    let owned = lock.is_some();
-    WINDOW.with(|window| *window.lock.borrow_mut() = lock);
-    notify_ui(WindowEvent::Storage { owned });
-    if take_over { restart_engine() } else { open_lab(false) }
+fn is_saved() -> bool {
+    WINDOW.with(|window| matches!(*window.saving.borrow(), SaveState::Saved | SaveState::OtherTab))
 }
 
 /// Requests persistent storage at the learner's first input to a stored lab. Before that there is nothing to lose.
 fn protect_storage() {
-    if WINDOW.with(|window| window.lock.borrow().is_some() && !window.persistence_requested.replace(true)) {
+    if is_saved() && !WINDOW.with(|window| window.persistence_requested.replace(true)) {
         spawn_local(async {
             if persistence::request().await {
                 notify_ui(WindowEvent::ForgetsSoon);
@@ -178,41 +174,24 @@ fn protect_storage() {
     }
 }
 
-/// Handles another tab taking the lock. This tab stops saving, and its lab continues in memory.
-fn handle_lock_lost() {
-    if WINDOW.with(|window| window.lock.borrow_mut().take()).is_some() {
-        send(&SessionRequest::Release.into());
-        notify_ui(WindowEvent::Storage { owned: false });
-    }
-}
-
-/// Terminates the worker and releases the lock, if this tab owns the storage. Otherwise the worker must survive,
-/// because its lab is not saved.
-fn stop_if_owner() -> bool {
-    WINDOW.with(|window| {
-        let Some(_lock) = window.lock.take() else { return false };
-        window.engine.take();
-        true
-    })
+/// Terminates the worker, which releases its locks, unless its lab is not saved.
+fn stop_if_saved() -> bool {
+    is_saved() && WINDOW.with(|window| !window.has_unsaved_work.get() && window.engine.take().is_some())
 }
 
 /// Starts a new worker and opens the lesson in it.
 fn restart_engine() {
     spawn_engine();
-    open_lab(false);
+    open_lab();
 }
 
-/// Tells the worker to open the saved lab, or a new one if `reset` is set.
-fn open_lab(reset: bool) {
-    let (lesson, owns_storage) = WINDOW.with(|window| {
-        window.restarts_stopped.set(false);
-        (window.lesson.borrow().clone(), window.lock.borrow().is_some())
-    });
-    send(&SessionRequest::Open { lesson, owns_storage, afresh: reset }.into());
+fn open_lab() {
+    forward(SessionRequest::Open { lesson: WINDOW.with(|window| window.lesson.borrow().clone()) }.into());
 }
 
 /// Starts a worker, terminating the previous one.
 fn spawn_engine() {
+    WINDOW.with(|window| window.has_unsaved_work.set(false));
     // Terminate the old worker first, so that two engines never write to the same storage.
     WINDOW.with(|window| {
         window.engine.borrow_mut().take();
@@ -246,7 +225,16 @@ fn handle_update(message: WorkerUpdate) {
         }
         WorkerUpdate::Session(SessionUpdate::Ready) if WINDOW.with(|window| window.restarts_stopped.get()) => {}
         WorkerUpdate::Session(SessionUpdate::Ready) => set_engine_status("running"),
-        WorkerUpdate::Session(SessionUpdate::StorageLost) => handle_lock_lost(),
+        WorkerUpdate::Session(SessionUpdate::Saving(state)) => WINDOW.with(|window| {
+            window.runs_temporary.set(*state == SaveState::Temporary);
+            window.saving.borrow_mut().clone_from(state);
+        }),
+        WorkerUpdate::Session(SessionUpdate::UnsavedWork(has_unsaved_work)) => {
+            WINDOW.with(|window| window.has_unsaved_work.set(*has_unsaved_work));
+        }
+        WorkerUpdate::Session(SessionUpdate::Notice(Notice::DamagedRun(_) | Notice::DamagedLink(_))) => {
+            WINDOW.with(|window| window.runs_temporary.set(*window.saving.borrow() == SaveState::Temporary));
+        }
         WorkerUpdate::Lesson(LessonUpdate::Goals(rows)) => {
             framed::post_to_parent(&WINDOW.with(|window| framed::goals(window.lesson.borrow().as_deref(), rows)));
         }
@@ -291,8 +279,10 @@ fn handle_crash(failure: WorkerFailure) {
     });
     if restarting {
         spawn_engine();
-        send(&SessionRequest::AfterCrash.into());
-        open_lab(false);
+        if !WINDOW.with(|window| window.runs_temporary.take()) {
+            send(&SessionRequest::AfterCrash.into());
+        }
+        open_lab();
     } else if has_responded {
         spawn_engine();
     } else {

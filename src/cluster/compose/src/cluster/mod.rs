@@ -15,6 +15,7 @@ use crate::{
     yaml::Node,
 };
 use ottla_collections::{OrderedSet, StableSort};
+pub(crate) use roles::own_command;
 
 pub(crate) fn assemble(file: File<'_>, inputs: &Inputs) -> Result<Project, ComposeError> {
     let File { root, name, mut definitions, scope } = file;
@@ -60,13 +61,13 @@ fn context(root: &Node, definitions: &[Definition<'_>], is_strict: bool) -> Cont
     let running = |program| {
         let has_image =
             move |it: &Definition<'_>| ImageName::recognize(&it.service.image).map(|it| it.program) == Some(program);
-        definitions.iter().filter(move |it| it.is_active && has_image(it) && roles::own_command(it).is_none())
+        definitions.iter().filter(move |it| it.is_active && has_image(it) && own_command(it).is_none())
     };
     let zookeeper = running(Program::ZooKeeper).next().map(|Definition { service, .. }| {
         let port = service.variable("ZOOKEEPER_CLIENT_PORT").or_else(|| service.variable("ZOO_PORT_NUMBER"));
         format!("{}:{}", service.name, port.map_or("2181", |port| &port.value))
     });
-    let others = definitions.iter().filter(|it| it.is_active && roles::own_command(it).is_some());
+    let others = definitions.iter().filter(|it| it.is_active && own_command(it).is_some());
     let prepared_volumes = others.flat_map(|it| &it.mounts).filter_map(|mount| mount.volume.clone()).collect();
     let volumes = root.get("volumes").map(Node::entries).unwrap_or_default().iter();
     // Stored labs have run with `external: no` taken for an external volume, whose owner is not checked.

@@ -79,7 +79,7 @@ fn configure(
 }
 
 /// The service's `entrypoint` or `command`.
-pub(super) fn own_command<'a>(definition: &Definition<'a>) -> Option<&'a Entry> {
+pub(crate) fn own_command<'a>(definition: &Definition<'a>) -> Option<&'a Entry> {
     let is_given = |entry: &&Entry| entry.node.one_or_many().iter().any(|word| word.text() != Some(""));
     ["entrypoint", "command"].into_iter().find_map(|key| definition.node.entry(key).filter(is_given))
 }

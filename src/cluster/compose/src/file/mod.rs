@@ -31,6 +31,7 @@ use service::Reader;
 pub(crate) use shape::{is_among, is_external, is_false, is_true};
 
 const DOTENV: &str = ".env";
+pub(crate) const PROJECT_NAME_VARIABLE: &str = "COMPOSE_PROJECT_NAME";
 
 /// A file whose structure and references are valid.
 #[derive(Debug)]
@@ -83,14 +84,14 @@ fn project_scope<'a>(root: &Node, inputs: &'a Inputs) -> Result<(Scope<'a>, Stri
         scope.dotenv = env_file::read(&mut scope, (DOTENV, bytes), None, false)?;
     }
     let name = project_name(root, inputs, &mut scope)?;
-    scope.dotenv.insert("COMPOSE_PROJECT_NAME".to_owned(), name.clone());
+    scope.dotenv.insert(PROJECT_NAME_VARIABLE.to_owned(), name.clone());
     Ok((scope, name))
 }
 
 fn project_name(root: &Node, inputs: &Inputs, scope: &mut Scope<'_>) -> Result<String, ComposeError> {
     let mut name = inputs.project_name.clone().unwrap_or_default();
     if name.is_empty() {
-        name = scope.get("COMPOSE_PROJECT_NAME")?.unwrap_or_default();
+        name = scope.get(PROJECT_NAME_VARIABLE)?.unwrap_or_default();
     }
     if let Some(node) = root.get("name").filter(|_| name.is_empty()) {
         name = scope.expand(node.text().unwrap_or_default(), node.line)?;

@@ -58,3 +58,17 @@ fn dotted(name: &str) -> String {
 fn with_escapes(name: &str) -> String {
     dotted(name).replace("...", "-").replace("..", "_")
 }
+
+/// Whether a start script of this program may read a variable. Any name with the program's prefix counts, even a misspelled one.
+pub(crate) fn is_read_by(program: Program, name: &str) -> bool {
+    let (prefixes, names) = match program {
+        Program::Kafka => (
+            "KAFKA_ CONFLUENT_SUPPORT_ CONFLUENT_METRICS_",
+            "CLUSTER_ID CLASSPATH ALLOW_PLAINTEXT_LISTENER BROKER_ID_COMMAND HOSTNAME_COMMAND PORT_COMMAND RACK_COMMAND \
+             CUSTOM_INIT_SCRIPT",
+        ),
+        Program::ZooKeeper => ("ZOO_ ZOOKEEPER_", "ALLOW_ANONYMOUS_LOGIN KAFKA_OPTS"),
+        Program::SchemaRegistry => return name.starts_with("SCHEMA_REGISTRY_"),
+    };
+    prefixes.split(' ').any(|prefix| name.starts_with(prefix)) || is_among(name, names)
+}

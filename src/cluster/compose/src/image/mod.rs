@@ -17,7 +17,7 @@ mod zookeeper;
 
 use crate::{ComposeError, Notice, Server, file::Definition, messages::msg};
 pub(crate) use apache::variables_for_base_file;
-pub(crate) use keys::variable_for;
+pub(crate) use keys::{is_read_by, variable_for};
 pub(crate) use name::{ImageName, Program, split_reference};
 use script::Script;
 pub(crate) use tools::command_fault;

@@ -6,6 +6,7 @@ mod edits;
 mod images;
 mod limits;
 mod mutations;
+mod reduce;
 mod refusals;
 mod scope;
 mod services;

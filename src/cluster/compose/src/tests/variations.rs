@@ -4,7 +4,7 @@ use super::mutations::Random;
 use std::collections::BTreeMap;
 
 pub(super) const SHOP: &str = include_str!("../../../../../tests/compose/shop.yaml");
-const SMALL_FILES: [&str; 4] = [
+pub(super) const SMALL_FILES: [&str; 4] = [
     include_str!("../../../../../tests/compose/apache.yaml"),
     include_str!("../../../../../tests/compose/bitnami.yaml"),
     include_str!("../../../../../tests/compose/confluent.yaml"),

@@ -3,11 +3,13 @@
 mod build;
 mod errors;
 mod scalar;
+mod write;
 
 pub(crate) use build::parse;
 pub(crate) use errors::{blame_special_space, is_special_space};
 pub(crate) use scalar::Scalar;
 use std::{ops::Range, rc::Rc};
+pub(crate) use write::write;
 
 /// A value, or an alias of one.
 #[derive(Clone, Debug)]

@@ -15,7 +15,7 @@ const MAX_ENTRIES: usize = 1_000;
 const MAX_NAME_BYTES: usize = 255;
 
 /// The total size of the files that these inputs upload.
-pub fn uploaded_bytes(entries: &[JournalEntry<LabInput>]) -> u64 {
+fn uploaded_bytes(entries: &[JournalEntry<LabInput>]) -> u64 {
     let size = |entry: &JournalEntry<LabInput>| match &entry.input {
         LabInput::Upload { content, .. } => content.size(),
         _ => 0,

@@ -11,10 +11,12 @@ use crate::{
     messages::msg,
     protocol::LabInput,
 };
-use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
+use base64::{DecodeError, Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
+use flate2::read::GzDecoder;
 use ottla_records::Compression;
 use ottla_world::Time;
 use serde::{Deserialize, Serialize};
+use std::io::{ErrorKind, Read};
 use thiserror::Error;
 
 /// The version prefix of a link.
@@ -53,7 +55,13 @@ pub enum LinkError {
     /// The link has a newer format version.
     #[error("{}", msg!(error_link_newer))]
     LaterForm,
-    /// The link is truncated or corrupted.
+    /// The link, or the run in it, is larger than any that Ottla creates.
+    #[error("{}", msg!(error_link_too_large, characters = MAX_LINK_CHARS, mebibytes = MAX_BYTES >> 20))]
+    TooLarge,
+    /// The end of the link is missing.
+    #[error("{}", msg!(error_link_truncated))]
+    Truncated,
+    /// The link is corrupted.
     #[error("{}", msg!(error_link_damaged, reason = _0))]
     Damaged(String),
 }
@@ -91,6 +99,22 @@ fn parse_with_hash(text: &str, history_hash: Option<String>) -> Result<LabJourna
         last.input = LabInput::End { history_hash };
     }
     Ok(journal)
+}
+
+/// Decodes and decompresses the part after the version.
+fn unpack(text: &str) -> Result<Vec<u8>, LinkError> {
+    let changed = || LinkError::Damaged(msg!(error_link_changed).to_owned());
+    let compressed = URL_SAFE_NO_PAD.decode(text).map_err(|error| match error {
+        DecodeError::InvalidLength(_) | DecodeError::InvalidLastSymbol { .. } => LinkError::Truncated,
+        _ => changed(),
+    })?;
+    let mut bytes = Vec::new();
+    match GzDecoder::new(compressed.as_slice()).take(MAX_BYTES + 1).read_to_end(&mut bytes) {
+        Ok(length) if length as u64 > MAX_BYTES => Err(LinkError::TooLarge),
+        Ok(_) => Ok(bytes),
+        Err(error) if error.kind() == ErrorKind::UnexpectedEof => Err(LinkError::Truncated),
+        Err(_) => Err(changed()),
+    }
 }
 
 fn is_too_long(journal: &LabJournal) -> bool {
@@ -150,11 +174,9 @@ impl Link {
             return Err(if is_number { LinkError::LaterForm } else { damaged(msg!(error_link_prefix)) });
         }
         if text.len() > MAX_LINK_CHARS {
-            return Err(LinkError::TooLong);
+            return Err(LinkError::TooLarge);
         }
-        let compressed = URL_SAFE_NO_PAD.decode(compressed).map_err(|_| damaged(msg!(error_link_changed)))?;
-        let bytes = Compression::Gzip.codec().decompress(&compressed, MAX_BYTES);
-        let bytes = bytes.map_err(|_| damaged(msg!(error_link_changed)))?;
+        let bytes = unpack(compressed)?;
         let text = String::from_utf8(bytes).map_err(|_| damaged(msg!(error_link_not_text)))?;
         let (metadata, journal) = text.split_once('\n').ok_or_else(|| damaged(msg!(error_link_no_run)))?;
         let metadata: LinkMetadata =
@@ -239,18 +261,22 @@ mod tests {
     fn an_invalid_link_is_rejected_with_a_reason() {
         let lab = Lab::new(LabConfig::default()).unwrap();
         let text = lab.link(Time::ZERO, None, "").unwrap();
-        let half = &text[..text.len() / 2];
+        for length in VERSION_PREFIX.len()..text.len() {
+            assert_eq!(Link::parse(&text[..length]), Err(LinkError::Truncated), "{length} of {}", text.len());
+        }
+        let changed = format!("{}!{}", &text[..40], &text[41..]);
         for (text, reason) in [
             ("", "does not start"),
             ("abc", "does not start"),
             ("x.abc", "does not start"),
             ("2.abc", "newer"),
-            ("1.", "changed"),
-            (half, "changed"),
+            (&changed, "changed"),
         ] {
             let error = Link::parse(text).unwrap_err().to_string();
             assert!(error.contains(reason), "{text}: {error}");
         }
-        assert_eq!(Link::parse(&format!("1.{}", "A".repeat(MAX_LINK_CHARS))), Err(LinkError::TooLong));
+        assert_eq!(Link::parse(&format!("1.{}", "A".repeat(MAX_LINK_CHARS))), Err(LinkError::TooLarge));
+        let expanding = Compression::Gzip.codec().compress(&vec![b' '; MAX_BYTES as usize + 1], None);
+        assert_eq!(Link::parse(&format!("1.{}", URL_SAFE_NO_PAD.encode(expanding))), Err(LinkError::TooLarge));
     }
 }

@@ -2,6 +2,7 @@
 //! with its time.
 
 mod compose;
+mod contents;
 mod disks;
 mod external;
 pub(crate) mod faults;
@@ -17,8 +18,8 @@ mod requests;
 mod shells;
 mod trace;
 
+pub use contents::journal_contents;
 pub use disks::DiskFiles;
-pub use files::uploaded_bytes;
 pub use shells::Spawned;
 pub(crate) use trace::Trace;
 
@@ -69,6 +70,8 @@ pub struct Lab {
     has_diverged: bool,
     /// Requests to edit a file that [`Lab::take_editing`] has not returned yet.
     edit_requests: Vec<EditRequest>,
+    /// The time, process id and path of each [`LabInput::Edited`], which does not name its file.
+    edited_paths: Vec<(Time, u32, String)>,
     /// A scratch buffer, reused between events to avoid allocations.
     trace: Vec<TraceEvent>,
     /// The shells of the terminals.
@@ -147,6 +150,7 @@ impl Lab {
             stopped_at_interesting: false,
             has_diverged: false,
             edit_requests: Vec::new(),
+            edited_paths: Vec::new(),
             trace: Vec::new(),
             shells: Vec::new(),
             tap: None,

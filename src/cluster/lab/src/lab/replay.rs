@@ -3,7 +3,7 @@
 
 use crate::{
     lab::Lab,
-    machines::{LabConfig, LabError, disks::DiskContents},
+    machines::{LabConfig, LabError, disks::DiskContents, node_spec::LAPTOP_NAME},
     messages::msg,
     protocol::LabInput,
 };
@@ -68,6 +68,18 @@ impl Origin {
         self.disks.as_ref().is_none_or(|disks| !disks.is_empty())
     }
 
+    /// The origin in a journal's header.
+    pub(crate) fn of_journal(journal: &LabJournal) -> Result<Origin, LabError> {
+        let stored = StoredOrigin::of_journal(journal)?;
+        let disks = stored.disk_contents()?;
+        Ok(Origin::new(stored.config, Time::from_micros(stored.start_us), disks))
+    }
+
+    /// The files that the terminals' machine starts with.
+    pub(crate) fn laptop_files(&self) -> impl Iterator<Item = (&Arc<str>, &Content)> {
+        self.disks.iter().filter_map(|disks| disks.get(LAPTOP_NAME)).flatten()
+    }
+
     pub(crate) fn header(&self) -> JournalHeader {
         let disks = self.disks.iter().flatten().map(|(host, files)| {
             let encode =
@@ -105,6 +117,11 @@ pub(crate) fn digest(disks: &DiskContents) -> u64 {
 }
 
 impl StoredOrigin {
+    fn of_journal(journal: &LabJournal) -> Result<StoredOrigin, LabError> {
+        serde_json::from_value(journal.header.lab.clone())
+            .map_err(|e| LabError::Journal(journal.header.line_error(1, &e).to_string()))
+    }
+
     fn disk_contents(&self) -> Result<DiskContents, LabError> {
         let bad = |path: &str| LabError::Journal(format!("{path}: not base64"));
         let files = |files: &BTreeMap<String, String>| {
@@ -147,14 +164,14 @@ impl Lab {
     }
 
     /// Makes a reopened lab continue the saved journal `run`, so that the disks need not be embedded in its journal. If
-    /// `run` is unreadable or belongs to another lab or version, it is ignored and the journal starts where the lab was
+    /// `run` is unreadable or belongs to another lab, it is ignored and the journal starts where the lab was
     /// reopened.
     pub fn continue_journal(&mut self, run: &str) {
         let Ok(mut run) = LabJournal::parse(run) else { return };
         let Ok(before) = serde_json::from_value::<StoredOrigin>(run.header.lab.clone()) else { return };
         let Ok(disks) = before.disk_contents() else { return };
         let Origin { config, start, digest, .. } = self.origin().clone();
-        if before.config != config || before.without_disks || run.header.other_version().is_some() {
+        if before.config != config || before.without_disks {
             return;
         }
         // The last inputs may be newer than the saved disks.
@@ -169,8 +186,7 @@ impl Lab {
     /// # Errors
     /// Fails if the header does not describe a lab, the configuration is invalid, or the initial disks are missing.
     pub fn begin(journal: &LabJournal) -> Result<Lab, LabError> {
-        let origin: StoredOrigin = serde_json::from_value(journal.header.lab.clone())
-            .map_err(|e| LabError::Journal(journal.header.line_error(1, &e).to_string()))?;
+        let origin = StoredOrigin::of_journal(journal)?;
         if origin.without_disks {
             return Err(LabError::Journal(TOO_LARGE.to_owned()));
         }

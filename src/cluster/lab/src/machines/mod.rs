@@ -12,7 +12,7 @@ pub(crate) mod installation;
 pub(crate) mod metadata;
 pub(crate) mod networks;
 pub(crate) mod node_log;
-mod node_spec;
+pub(crate) mod node_spec;
 pub(crate) mod server;
 
 pub use cluster::{Cluster, NodeKind};

@@ -1,6 +1,8 @@
 //! Messages for the timeline, rewind, what-if runs and share links.
 
-use crate::{Branch, Comparison, LabView, Question, RewindPosition, TerminalChunk, TimelineEntry, Variation};
+use crate::{
+    Branch, Comparison, LabView, Question, RewindPosition, RunContents, TerminalChunk, TimelineEntry, Variation,
+};
 use serde::{Deserialize, Serialize};
 
 /// A request about the history of the run, or about other runs.
@@ -37,7 +39,7 @@ pub enum HistoryRequest {
     },
     /// Requests a prediction question about what happens next.
     Guess,
-    /// Requests a URL fragment that encodes the run and the displayed time.
+    /// Requests a URL fragment that encodes the run up to the displayed time.
     Share {
         /// A message for the recipient.
         says: String,
@@ -72,7 +74,10 @@ pub enum HistoryUpdate {
     BackNow,
     /// An input after a rewind started a new run. The terminals and the diagram are unchanged, and now show that run's
     /// present.
-    Begun,
+    Begun {
+        /// The id of the run that it branched from.
+        original: u32,
+    },
     /// Another run became current, at its present time. The terminals are cleared, and their contents follow.
     GoesOnWith {
         /// The number of terminals.
@@ -94,8 +99,13 @@ pub enum HistoryUpdate {
     Beside(Box<LabView>),
     /// A prediction question, if there is anything worth asking.
     Question(Option<Box<Question>>),
-    /// The run encoded as a URL fragment.
-    Link(Result<String, LinkRefusal>),
+    /// The answer to [`HistoryRequest::Share`].
+    Link {
+        /// The run encoded as a URL fragment.
+        link: Result<String, LinkRefusal>,
+        /// What it contains.
+        contents: RunContents,
+    },
     /// A shared run was opened from a link.
     Linked {
         /// The sender's message.

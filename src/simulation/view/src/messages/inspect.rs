@@ -31,6 +31,12 @@ pub enum InspectRequest {
     },
     /// Requests the run's journal as a file.
     DownloadJournal,
+    /// Requests what a link would contain as a file.
+    DownloadSharedRun,
+    /// Asks what [`InspectRequest::DownloadJournal`] would contain.
+    ListRunContents,
+    /// Asks what this journal contains. It needs no open lab.
+    ListJournalContents(String),
     /// A query of the console.
     Console {
         /// Matches the response to the query.
@@ -64,6 +70,8 @@ pub enum InspectUpdate {
     },
     /// The run's complete journal.
     Journal(String),
+    /// The answer to [`InspectRequest::ListRunContents`].
+    RunContents(crate::RunContents),
     /// The response to a query of the console.
     Console {
         /// The query's id.

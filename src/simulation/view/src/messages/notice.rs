@@ -6,18 +6,18 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Notice {
-    /// Nothing is saved, because browser storage is unavailable for this reason.
-    MemoryOnly(String),
-    /// Browser storage is full, so changes are not being saved.
-    StorageFull,
-    /// Changes are being saved again.
-    KeepsAgain,
+    /// A request about the saved labs failed for this reason.
+    LabsUnavailable(String),
+    /// This tab's lab has become the lab of its lesson, and the one that another tab saved was archived.
+    ArchivedOtherVersion,
     /// The saved lab could not be read, for this reason. It was set aside and a new lab was started.
     DamagedLab(String),
-    /// The chosen file is not a valid lab, for this reason.
+    /// The chosen file or saved lab cannot be opened, for this reason.
     DamagedFile(String),
-    /// Another tab owns the saved lab, so this tab has a separate one.
-    SecondTab,
+    /// A new cluster was created in a shared or replayed run. It is not saved.
+    TemporaryCluster,
+    /// Another run of the lab cannot be opened, because its journal cannot be replayed.
+    BranchNotReplayed,
     /// A recorded run is being replayed. It is not saved.
     RecordedRun,
     /// The run was recorded by this other version, so the replay may diverge.
@@ -26,6 +26,8 @@ pub enum Notice {
     Astray,
     /// The chosen file is not a valid journal, for this reason.
     DamagedRun(String),
+    /// The link cannot be opened, for this reason.
+    DamagedLink(String),
     /// The lab cannot be exported to a real cluster, for this reason.
     NotExported(String),
     /// The stored run could not resume, so the cluster restarted from its stored disks, as after a power cut.
@@ -45,7 +47,7 @@ pub enum RecoveryReason {
     TooSlow,
     /// This engine replays it differently from the one that stored it.
     EngineChanged,
-    /// Its journal is missing or damaged, or was too long to store.
+    /// Its journal is missing or damaged.
     NoJournal,
     /// The engine crashed while running it.
     Crash,

@@ -8,26 +8,26 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum SessionRequest {
-    /// Opens a lesson or the sandbox. This must be sent before any other message that needs a lab.
+    /// Opens the saved lab of a lesson or of the sandbox, or a new one if there is none.
     Open {
         /// The lesson's id; `None` is the sandbox.
         lesson: Option<String>,
-        /// Whether this tab owns the storage. If not, the lab exists only in memory.
-        owns_storage: bool,
-        /// Whether to replace the saved lab with a new one.
-        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-        afresh: bool,
     },
-    /// Switches to another lesson or to the sandbox.
-    OpenLesson {
+    /// Resets a lab without opening it first, because it crashes the engine.
+    OpenReset {
         /// The lesson's id; `None` is the sandbox.
         lesson: Option<String>,
     },
-    /// Discards the lab and restarts the lesson or sandbox.
+    /// Opens the default cluster, which is not saved.
+    OpenTemporary,
+    /// Discards the open lab and restarts it. A shared or replayed run starts again.
     Reset,
-    /// Starts this variant of the open challenge. A lab with unfinished work is set aside.
+    /// Like [`SessionRequest::Reset`], with this cluster.
+    ResetTo(ClusterSpec),
+    /// Starts this variant of the open challenge. A lab that the user has worked in is archived.
     OpenVariant(u32),
-    /// Replaces the sandbox with a new cluster.
+    /// Replaces the sandbox with a new cluster, and archives it if the user has worked in it. In a shared or replayed run, the
+    /// new cluster is temporary.
     Make(ClusterSpec),
     /// Asks whether a cluster can be created. It needs no open lab, and does not change one.
     CheckCluster(ClusterSpec),
@@ -39,8 +39,8 @@ pub enum SessionRequest {
     Export,
     /// Asks for one of the lab's files as a download, by its path from the root.
     DownloadFile(String),
-    /// Another tab now owns the storage, so this lab continues in memory.
-    Release,
+    /// Takes the open lab from the tab that saves it.
+    TakeOver,
     /// Manages the saved labs. This needs no open lab.
     Labs(LabsRequest),
     /// Requests a tool's manual page. This needs no open lab.
@@ -90,8 +90,10 @@ pub enum SessionUpdate {
     Commands(Vec<CommandName>),
     /// A tool's manual page, if it has one.
     Manual(Option<Box<ManualPage>>),
-    /// Another tab now owns the storage.
-    StorageLost,
+    /// Whether the lab is being saved. It precedes each [`SessionUpdate::Opened`], and follows each change.
+    Saving(SaveState),
+    /// Whether closing the page would lose work that cannot be saved now, in this lab or in an earlier one.
+    UnsavedWork(bool),
     /// A notice for the user.
     Notice(Notice),
     /// The answer to [`SessionRequest::CheckCluster`]: one message per problem.
@@ -107,6 +109,25 @@ pub enum SessionUpdate {
         /// The request's number.
         id: u32,
     },
+}
+
+/// Whether the open lab is being saved.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum SaveState {
+    /// It is saved as the lab of its lesson.
+    #[default]
+    Saved,
+    /// Another tab has the lesson's lab, so changes are saved as an archived copy.
+    OtherTab,
+    /// A tab of 0.1.0 has the whole storage, so nothing is saved.
+    OlderTab,
+    /// The storage is full.
+    Full,
+    /// The storage is unavailable, for this reason.
+    Unavailable(String),
+    /// It is a shared or replayed run, which is never saved.
+    Temporary,
 }
 
 /// An operation on the saved labs. The engine responds to each with the updated list.
@@ -125,8 +146,8 @@ pub enum LabsRequest {
         /// Its key.
         key: String,
     },
-    /// Opens a lab that was set aside, in its lesson. That lesson's current lab is set aside instead.
-    TryAgain {
+    /// Opens a lab in its lesson. If it was archived, that lesson's current lab is archived instead.
+    Open {
         /// Its key.
         key: String,
     },
@@ -150,6 +171,8 @@ pub struct SavedLab {
     pub lab: String,
     /// Whether it is the running lab.
     pub running: bool,
+    /// Whether it was just not deleted, because another tab has it.
+    pub is_open_elsewhere: bool,
     /// Why it was set aside, if it was. Its lesson then does not open it.
     pub aside: Option<String>,
     /// When it was saved, in milliseconds since the Unix epoch; 0 if unknown.

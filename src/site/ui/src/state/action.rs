@@ -138,8 +138,6 @@ pub enum Action {
     EnableShortcuts(bool),
     /// Dismisses a notice.
     Dismiss(PageNotice),
-    /// Takes over the saved lab from another tab.
-    TakeOver,
     /// Restarts the engine.
     RestartEngine,
     /// Switches to the site's newer build.

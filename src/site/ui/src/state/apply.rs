@@ -105,8 +105,7 @@ impl State {
             Action::Operate(_) => self.diagram_action(action),
             Action::Xray(_) | Action::OpenExchange(_) | Action::Script(_) => self.inspect_action(&action),
             Action::Theme(_) | Action::EnableShortcuts(_) | Action::Dismiss(_) => self.settings_action(&action),
-            Action::TakeOver
-            | Action::RestartEngine
+            Action::RestartEngine
             | Action::UpdateSite
             | Action::SaveCrash
             | Action::ConfirmReset
@@ -128,17 +127,25 @@ impl State {
     pub(super) fn set_dialog(&mut self, dialog: Option<Dialog>) -> Vec<Effect> {
         // Restore the URL when a manual page closes, so that the same link can open it again.
         let was_manual = self.dialog == Some(Dialog::Tool);
-        self.dialog = dialog;
-        if was_manual { vec![Effect::SetFragment(Route::hash(self.lesson.as_deref()))] } else { Vec::new() }
+        (self.dialog, self.run_contents) = (dialog, Shared::default());
+        let address = was_manual.then(|| Effect::SetFragment(Route::hash(self.lesson.as_deref())));
+        address.into_iter().chain(self.list_download()).collect()
+    }
+
+    /// Asks what the download of the open dialog contains.
+    fn list_download(&mut self) -> Option<Effect> {
+        let request = match self.dialog? {
+            Dialog::Settings => InspectRequest::ListRunContents,
+            Dialog::FailedRun => InspectRequest::ListJournalContents(self.crash.journal.clone()?),
+            _ => return None,
+        };
+        self.run_contents = Shared::default();
+        Some(engine(request))
     }
 
     /// Handles the actions that replace or manage the lab.
     fn lab_action(&mut self, action: Action) -> Vec<Effect> {
         match action {
-            Action::TakeOver => {
-                self.terminals.close();
-                vec![Effect::Host(WindowRequest::TakeOver)]
-            }
             Action::RestartEngine => {
                 self.engine = Engine::Starting;
                 vec![Effect::Host(WindowRequest::Restart)]
@@ -157,15 +164,16 @@ impl State {
                 self.leave_stopped_state();
                 self.dialog = None;
                 self.terminals.close();
-                [engine(self.reset_request())].into_iter().chain(self.clear_answers()).collect()
+                let answers = if self.is_shared_run() { None } else { self.clear_answers() };
+                [engine(self.reset_request())].into_iter().chain(answers).collect()
             }
             Action::OpenRun(text) => {
                 self.dialog = None;
-                self.shared_run.is_requested = true;
+                self.request_temporary_run();
                 vec![engine(SessionRequest::OpenRun(text))]
             }
             Action::Labs(request) => {
-                if matches!(request, LabsRequest::TryAgain { .. }) {
+                if matches!(request, LabsRequest::Open { .. }) {
                     self.dialog = None;
                 }
                 vec![engine(SessionRequest::Labs(request))]
@@ -194,7 +202,7 @@ impl State {
     fn host_event(&mut self, event: WindowEvent) -> Vec<Effect> {
         match event {
             WindowEvent::Engine(message) => return self.worker_update((*message).into()),
-            WindowEvent::Died { words: error, restarting, run } => self.handle_crash(error, restarting, run),
+            WindowEvent::Died { words: error, restarting, run } => return self.handle_crash(error, restarting, run),
             WindowEvent::Text { lesson, text } => return self.handle_lesson_text(&lesson, text.as_deref()),
             WindowEvent::ForgetsSoon if !self.settings.warned_of_eviction => {
                 self.settings.warned_of_eviction = true;
@@ -203,20 +211,11 @@ impl State {
             }
             WindowEvent::ForgetsSoon => {}
             WindowEvent::Newer => self.notices.show(PageNotice::UpdateReady),
-            WindowEvent::Storage { owned: true } => self.notices.dismiss_ownership_notices(),
-            WindowEvent::Storage { owned: false } => {
-                let page_notice = if self.engine == Engine::Starting {
-                    PageNotice::Engine(Notice::SecondTab)
-                } else {
-                    PageNotice::TakenOver
-                };
-                self.notices.show(page_notice);
-            }
         }
         Vec::new()
     }
 
-    fn handle_crash(&mut self, message: String, restarting: bool, run: Option<String>) {
+    fn handle_crash(&mut self, message: String, restarting: bool, run: Option<String>) -> Vec<Effect> {
         // Input queued for the crashed lab is dropped. Input queued for a lab that had not opened yet stays queued.
         if self.terminals.is_open() {
             self.terminals.close();
@@ -226,8 +225,14 @@ impl State {
         let run = run.or_else(|| self.crash.journal.clone());
         let page_notice = PageNotice::Crashed { message: message.clone(), has_journal: run.is_some() };
         self.crash = Shared::new(Crash { message, journal: run });
+        self.has_unsaved_work = false;
+        // The next engine opens the user's own lab, so the page must show that lesson.
+        let effects = if self.is_shared_run() { self.return_to_own_lesson() } else { Vec::new() };
         if restarting {
             self.engine = Engine::Starting;
+            if self.shared_run.is_requested {
+                self.shared_run.abandon_shared_run();
+            }
             self.notices.show(page_notice);
         } else {
             // The cluster pane explains the crash, so no notice is needed.
@@ -237,6 +242,7 @@ impl State {
             self.layout.current = Pane::Cluster;
             self.layout.maximized = None;
         }
+        effects
     }
 
     /// Leaves the stopped state, because a lab has been requested.
@@ -297,10 +303,11 @@ impl State {
                 }
             }
             SessionUpdate::ClusterChecked(problems) => return self.cluster_checked(problems),
-            SessionUpdate::StorageLost => {}
+            SessionUpdate::Saving(state) => return self.set_save_state(state),
+            SessionUpdate::UnsavedWork(has_unsaved_work) => self.has_unsaved_work = has_unsaved_work,
             SessionUpdate::Applied { id } => return vec![Effect::Acknowledge("data-applied", id)],
             SessionUpdate::Saved { id } => return vec![Effect::Acknowledge("data-saved", id)],
-            SessionUpdate::Notice(notice) => self.handle_notice(notice),
+            SessionUpdate::Notice(notice) => return self.handle_notice(notice),
         }
         Vec::new()
     }
@@ -363,6 +370,7 @@ impl State {
                 self.script = Shared::new(Script { terminal, text: Some(text) });
             }
             InspectUpdate::Script { .. } | InspectUpdate::Console { .. } => {}
+            InspectUpdate::RunContents(contents) => self.run_contents = Shared::new(Some(contents)),
             InspectUpdate::Journal(text) => {
                 let name = format!("ottla-{}.json", self.lesson.as_deref().unwrap_or("sandbox"));
                 return vec![Effect::Download { name, text }];
@@ -371,9 +379,8 @@ impl State {
         Vec::new()
     }
 
-    fn handle_notice(&mut self, notice: Notice) {
+    fn handle_notice(&mut self, notice: Notice) -> Vec<Effect> {
         match notice {
-            Notice::KeepsAgain => self.notices.dismiss_storage_errors(),
             // A challenge has no steps, and its pane says whether it must be restarted.
             Notice::Recovered { reason, .. } if self.is_challenge() => {
                 self.notices.show(PageNotice::Engine(Notice::Recovered { reason, can_restart_step: false }));
@@ -381,12 +388,21 @@ impl State {
             Notice::Recovered { reason, can_restart_step: false } if self.lesson.is_some() => {
                 self.notices.show(PageNotice::RecoveredLesson(reason));
             }
-            Notice::DamagedRun(_) => {
+            Notice::DamagedRun(_) | Notice::DamagedLink(_) => {
                 self.shared_run.abandon_shared_run();
                 self.notices.show(PageNotice::Engine(notice));
+                // A page that was loaded at the link has no other lab.
+                if self.engine == Engine::Starting {
+                    return vec![engine(SessionRequest::Open { lesson: self.lesson.clone() })];
+                }
+            }
+            Notice::BranchNotReplayed => {
+                self.notices.show(PageNotice::Engine(notice));
+                return self.finish_seek();
             }
             _ => self.notices.show(PageNotice::Engine(notice)),
         }
+        Vec::new()
     }
 
     /// Handles a click in the diagram, or in what it has opened.
@@ -481,6 +497,9 @@ impl State {
         let mut effects: Vec<_> =
             first.chain(lesson_effects).chain(typed.into_iter().map(lab)).chain(link).chain(files).collect();
         effects.extend(self.open_compose(restored));
+        // A link is to the previous lab.
+        self.dialog.take_if(|dialog| *dialog == Dialog::Share);
+        effects.extend(self.list_download());
         effects
     }
 
@@ -542,7 +561,7 @@ impl State {
         self.layout.current = Pane::Lesson;
         self.leave_stopped_state();
         self.notices.dismiss(&PageNotice::UnknownVariant);
-        let open = [engine(SessionRequest::OpenLesson { lesson }), Effect::SaveProgress];
+        let open = [engine(SessionRequest::Open { lesson }), Effect::SaveProgress];
         let variant = self.default_variant(route).map(Effect::Engine);
         text.into_iter().chain(variant).chain(open).chain(self.route_variant(route)).collect()
     }

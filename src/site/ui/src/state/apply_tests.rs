@@ -4,8 +4,8 @@ use super::*;
 use crate::{
     course::LessonInfo,
     protocol::{
-        ClockRequest, ClusterUpdate, GoalRow, InputRequest, LessonRequest, LessonUpdate, SessionRequest, SessionUpdate,
-        TerminalUpdate, Update, WorkerRequest,
+        ClockRequest, ClusterUpdate, GoalRow, HistoryUpdate, InputRequest, LessonRequest, LessonUpdate, SaveState,
+        SessionRequest, SessionUpdate, TerminalUpdate, Update, WorkerRequest,
     },
     state::{SavedState, sample, terminal::QueueHead},
 };
@@ -89,7 +89,7 @@ fn input_typed_before_the_lab_opens_runs_once_it_is_open() {
     assert_eq!(state.apply(Action::Run { terminal: 2, command: "cat".into() }), [Effect::FocusTerminal(2)]);
     assert_eq!(state.apply(Action::EndOfInput(2)), []);
     // Queued input survives a crash before the lab opens, and another tab owning the saved lab.
-    state.apply(Action::Host(WindowEvent::Storage { owned: false }));
+    state.apply(from_engine(SessionUpdate::Saving(SaveState::OtherTab).into()));
     state.apply(Action::Host(WindowEvent::Died { words: "w".into(), restarting: true, run: None }));
     assert_eq!(state.apply(opened(None)), [lab(LabInput::OpenTerminal), typed(0, "ls")]);
     let end = lab(LabInput::EndOfInput { terminal: 2 });
@@ -109,10 +109,9 @@ fn a_terminal_opened_during_startup_belongs_only_to_that_lab() {
 #[test]
 fn nothing_typed_for_one_lab_runs_in_another() {
     let switch_lesson = from_engine(SessionUpdate::GoesTo { lesson: Some("acks".into()) }.into());
-    let leave: [(&str, Vec<Action>); 5] = [
+    let leave: [(&str, Vec<Action>); 4] = [
         ("another lesson", vec![Action::Route(Route::Lesson("acks".into()))]),
         ("a fresh lab", vec![Action::Reset]),
-        ("the other tab's lab", vec![Action::TakeOver]),
         ("a saved lab", vec![switch_lesson]),
         (
             "the lab after a failure",
@@ -249,7 +248,7 @@ fn the_url_opens_a_lesson_once() {
     let mut state = state();
     assert_eq!(state.apply(Action::Route(Route::Lesson("first-records".into()))), []);
     let effects = state.apply(Action::Route(Route::Sandbox));
-    assert_eq!(effects, [engine(SessionRequest::OpenLesson { lesson: None }), Effect::SaveProgress]);
+    assert_eq!(effects, [engine(SessionRequest::Open { lesson: None }), Effect::SaveProgress]);
     assert_eq!(state.apply(Action::Route(Route::Sandbox)), []);
     state.apply(Action::Route(Route::Lesson("no-such-lesson".into())));
     assert_eq!(state.notices.all(), [PageNotice::UnknownLesson("no-such-lesson".into())]);
@@ -280,15 +279,39 @@ fn a_manual_page_opens_over_the_lesson() {
 }
 
 #[test]
-fn notices_follow_storage_ownership() {
-    let mut state = State::new(None, SavedState::default());
-    state.apply(Action::Host(WindowEvent::Storage { owned: false }));
-    assert_eq!(state.notices.all(), [PageNotice::Engine(Notice::SecondTab)]);
-    state.apply(Action::Host(WindowEvent::Storage { owned: true }));
-    assert_eq!(state.notices.all(), []);
-    state.engine = Engine::Running;
-    state.apply(Action::Host(WindowEvent::Storage { owned: false }));
-    assert_eq!(state.notices.all(), [PageNotice::TakenOver]);
+fn the_notice_about_saving_follows_the_save_state() {
+    let mut state = state();
+    for (saving, has_notice) in [
+        (SaveState::OtherTab, true),
+        (SaveState::Saved, false),
+        (SaveState::Full, true),
+        (SaveState::OlderTab, true),
+        (SaveState::Temporary, false),
+    ] {
+        state.apply(from_engine(SessionUpdate::Saving(saving.clone()).into()));
+        assert_eq!(state.notices.all() == [PageNotice::Saving], has_notice, "{saving:?}");
+    }
+}
+
+#[test]
+fn unsaved_work_makes_the_page_confirm_leaving() {
+    let mut state = state();
+    for has_unsaved_work in [true, false] {
+        state.apply(from_engine(SessionUpdate::UnsavedWork(has_unsaved_work).into()));
+        assert_eq!((state.should_confirm_leaving(), state.is_saved()), (has_unsaved_work, !has_unsaved_work));
+    }
+}
+
+#[test]
+fn a_crash_in_a_shared_run_returns_to_the_own_lesson() {
+    for restarting in [true, false] {
+        let mut state = state();
+        state.apply(Action::Route(Route::Run("1.x".into())));
+        state.apply(opened(None));
+        state.apply(from_engine(HistoryUpdate::Linked { says: String::new(), lesson: None }.into()));
+        state.apply(Action::Host(WindowEvent::Died { words: "w".into(), restarting, run: None }));
+        assert_eq!(state.lesson.as_deref(), Some("first-records"));
+    }
 }
 
 #[test]

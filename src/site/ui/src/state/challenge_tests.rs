@@ -67,7 +67,7 @@ fn the_engine_learns_the_variant_before_it_opens_a_challenge() {
     let requests = |state: &mut State, route| {
         Vec::from_iter(state.apply(Action::Route(route)).into_iter().filter(|it| matches!(it, Effect::Engine(_))))
     };
-    let open = |id: &str| engine(SessionRequest::OpenLesson { lesson: Some(id.into()) });
+    let open = |id: &str| engine(SessionRequest::Open { lesson: Some(id.into()) });
     let open_variant_7 = [engine(crate::protocol::ResumeRequest::DefaultVariant(7)), open(ID)];
     let mut state = with_lesson_text("keys");
     assert_eq!(requests(&mut state, Route::Variant(ID.into(), "7".into())), open_variant_7);

@@ -9,12 +9,14 @@ pub(super) struct Fork {
     /// The current lesson step. It is not updated while the timeline is rewound.
     step: usize,
     original_step: usize,
+    /// The id of the run that it branched from, once the engine has said so.
+    pub original: Option<u32>,
 }
 
 impl State {
     /// Shows `notice`, which offers to return from the new branch.
     pub(super) fn announce_fork(&mut self, notice: PageNotice) {
-        self.fork.original_step = self.fork.step;
+        (self.fork.original_step, self.fork.original) = (self.fork.step, None);
         self.notices.show(notice);
     }
 

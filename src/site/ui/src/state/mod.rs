@@ -26,6 +26,7 @@ pub mod results;
 mod resume;
 #[cfg(test)]
 pub mod sample;
+mod saving;
 mod scope;
 pub mod selection;
 pub mod settings;
@@ -63,7 +64,7 @@ use self::{
 use crate::{
     host::WindowRequest,
     model::{steps::LessonSteps, vocabulary::Vocabulary},
-    protocol::{CommandName, GoalRow, PauseReason, SavedLab},
+    protocol::{CommandName, GoalRow, PauseReason, SaveState, SavedLab},
     shared::Shared,
 };
 use ottla_prose::{Block, Staging};
@@ -142,6 +143,8 @@ pub enum Dialog {
     NewCluster,
     /// The question whether a Compose file may replace the saved sandbox.
     Compose,
+    /// The contents of the run that crashed the engine, and its download.
+    FailedRun,
 }
 
 /// The subject of the details panel.
@@ -213,6 +216,12 @@ pub struct State {
     pub notices: Notices,
     /// The saved labs, as last listed.
     pub labs: Shared<Vec<SavedLab>>,
+    /// Whether the lab is being saved.
+    pub saving: SaveState,
+    /// Whether the worker has work that it cannot save now.
+    has_unsaved_work: bool,
+    /// What the link or download of the open dialog contains.
+    pub run_contents: Shared<Option<ottla_view::RunContents>>,
     /// Whether the console or the Code view is open.
     console: console::ConsoleState,
     /// The run of "Test under faults" that is shown instead of the learner's own.
@@ -313,6 +322,9 @@ impl State {
             feedback: Vec::new(),
             notices: Notices::default(),
             labs: Shared::default(),
+            saving: SaveState::default(),
+            has_unsaved_work: false,
+            run_contents: Shared::default(),
             console: console::ConsoleState::default(),
             test_run: None,
             layout: saved.layout,
@@ -405,6 +417,8 @@ pub enum Effect {
     LeavePuzzleFragment,
     /// Sets this attribute of the root element to an acknowledgement's number, after rendering.
     Acknowledge(&'static str, u32),
+    /// Sets this attribute of the root element to this value.
+    SetRootAttribute(&'static str, &'static str),
     /// Focuses the element with this id.
     Focus(&'static str),
     /// Focuses a terminal.

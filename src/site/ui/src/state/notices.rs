@@ -9,8 +9,8 @@ use crate::protocol::{Notice, RecoveryReason};
 pub enum PageNotice {
     /// A notice from the engine.
     Engine(Notice),
-    /// Another tab took over the saved lab.
-    TakenOver,
+    /// The lab is not being saved as usual; see [`super::State::saving`].
+    Saving,
     /// The engine crashed and was restarted.
     Crashed {
         /// The crash message.
@@ -57,40 +57,40 @@ impl PageNotice {
             Self::Branched
             | Self::RecoveredLesson(_)
             | Self::StoppedPrograms(_)
-            | Self::Engine(Notice::Recovered { .. } | Notice::OtherVersion(_) | Notice::Astray) => Scope::Run,
+            | Self::Engine(
+                Notice::Recovered { .. } | Notice::OtherVersion(_) | Notice::Astray | Notice::BranchNotReplayed,
+            ) => Scope::Run,
             Self::SharedRun
             | Self::OutdatedLab
             | Self::Engine(
                 Notice::RecordedRun
+                | Notice::TemporaryCluster
+                | Notice::ArchivedOtherVersion
+                | Notice::LabsUnavailable(_)
                 | Notice::DamagedLab(_)
                 | Notice::DamagedFile(_)
                 | Notice::DamagedRun(_)
                 | Notice::NotExported(_),
             ) => Scope::Lab,
-            // A crash or an unknown lesson is reported just before another lab opens, so its notice must outlive the lab.
+            // A crash, a damaged link or an unknown lesson is reported just before another lab opens, so its notice must outlive the lab.
             Self::Crashed { .. }
             | Self::UnknownLesson(_)
             | Self::UnknownVariant
-            | Self::TakenOver
+            | Self::Saving
             | Self::NotImported
             | Self::StorageExpires
             | Self::UpdateReady
-            | Self::Engine(Notice::MemoryOnly(_) | Notice::StorageFull | Notice::KeepsAgain | Notice::SecondTab) => {
-                Scope::Page
-            }
+            | Self::Engine(Notice::DamagedLink(_)) => Scope::Page,
         }
     }
 
     /// Whether two notices are of the same kind, so that one replaces the other.
     fn is_same_kind(&self, other: &Self) -> bool {
-        let is_about_ownership =
-            |page_notice: &Self| matches!(page_notice, Self::Engine(Notice::SecondTab) | Self::TakenOver);
         std::mem::discriminant(self) == std::mem::discriminant(other)
             && match (self, other) {
                 (Self::Engine(one), Self::Engine(two)) => std::mem::discriminant(one) == std::mem::discriminant(two),
                 _ => true,
             }
-            || (is_about_ownership(self) && is_about_ownership(other))
     }
 }
 
@@ -120,19 +120,6 @@ impl Notices {
         self.0.retain(|page_notice| page_notice.scope() != scope);
     }
 
-    /// Removes the notices about another tab owning the storage.
-    pub fn dismiss_ownership_notices(&mut self) {
-        self.0.retain(|page_notice| !page_notice.is_same_kind(&PageNotice::TakenOver));
-    }
-
-    /// Removes the notices about storage being full or unavailable.
-    pub fn dismiss_storage_errors(&mut self) {
-        let is_storage_error = |page_notice: &PageNotice| {
-            matches!(page_notice, PageNotice::Engine(Notice::MemoryOnly(_) | Notice::StorageFull))
-        };
-        self.0.retain(|page_notice| !is_storage_error(page_notice));
-    }
-
     /// The notices.
     pub fn all(&self) -> &[PageNotice] {
         &self.0
@@ -146,16 +133,12 @@ mod tests {
     #[test]
     fn a_notice_replaces_one_of_the_same_kind() {
         let mut notices = Notices::default();
-        notices.show(PageNotice::Engine(Notice::SecondTab));
-        notices.show(PageNotice::Engine(Notice::StorageFull));
-        notices.show(PageNotice::TakenOver);
-        assert_eq!(notices.all(), [PageNotice::Engine(Notice::StorageFull), PageNotice::TakenOver]);
         let crashed = |message: &str, has_journal| PageNotice::Crashed { message: message.into(), has_journal };
-        notices.show(crashed("a", true));
-        notices.show(crashed("b", false));
-        notices.dismiss_ownership_notices();
-        assert_eq!(notices.all(), [PageNotice::Engine(Notice::StorageFull), crashed("b", false)]);
-        notices.dismiss(&PageNotice::Engine(Notice::StorageFull));
-        assert_eq!(notices.all().len(), 1);
+        let [astray, recorded] = [Notice::Astray, Notice::RecordedRun].map(PageNotice::Engine);
+        for notice in [crashed("a", true), astray.clone(), recorded.clone(), crashed("b", false)] {
+            notices.show(notice);
+        }
+        notices.dismiss(&astray);
+        assert_eq!(notices.all(), [recorded, crashed("b", false)]);
     }
 }

@@ -61,7 +61,7 @@ fn panels_and_notices_end_with_their_run() {
         let mut state = lesson();
         branch(&mut state);
         receive(&mut state, SessionUpdate::Notice(recovery_notice(true)).into());
-        receive(&mut state, SessionUpdate::Notice(Notice::StorageFull).into());
+        receive(&mut state, SessionUpdate::Saving(crate::protocol::SaveState::Full).into());
         state.apply(Action::Inspect(Some(Inspected::Why(Symptom::Down(1), None))));
         state.apply(Action::Xray(3));
         assert_eq!((state.notices.all().len(), state.dialog), (3, Some(Dialog::Xray)));
@@ -70,7 +70,7 @@ fn panels_and_notices_end_with_their_run() {
         if name == "branch" {
             state.notices.dismiss(&PageNotice::Branched);
         }
-        assert_eq!(state.notices.all(), [PageNotice::Engine(Notice::StorageFull)], "{name}");
+        assert_eq!(state.notices.all(), [PageNotice::Saving], "{name}");
     }
 }
 
@@ -136,7 +136,7 @@ fn going_back_from_a_link_to_the_same_lesson_opens_the_learners_lab() {
     open(&mut state, None, false);
     receive(&mut state, HistoryUpdate::Linked { says: "Look.".into(), lesson: Some(LESSON.into()) }.into());
     let effects = state.apply(Action::Route(Route::Lesson(LESSON.into())));
-    let own = SessionRequest::OpenLesson { lesson: Some(LESSON.into()) }.into();
+    let own = SessionRequest::Open { lesson: Some(LESSON.into()) }.into();
     assert!(effects.contains(&Effect::Engine(own)), "{effects:?}");
     assert_eq!(state.shared_run.message, None);
 }

@@ -10,7 +10,7 @@ use crate::{
         route::Route,
         timeline::{Kind, latest_mark},
     },
-    protocol::{HistoryRequest, LinkRefusal, Notice, SessionRequest},
+    protocol::{HistoryRequest, LinkRefusal, Notice, SaveState, SessionRequest},
     shared::Shared,
     text::timeline::{RUN_START, sentence, shared_mark},
 };
@@ -59,7 +59,7 @@ impl SharedRunState {
 impl State {
     /// Handles navigation away from a link. Returns whether a shared run was shown or loading.
     pub(super) fn leave_link(&mut self) -> bool {
-        let was_linked = self.shared_run.is_requested || self.shared_run.is_shown;
+        let was_linked = self.shared_run.is_requested || self.shared_run.is_shown || self.is_shared_run();
         self.shared_run = SharedRunState::default();
         was_linked
     }
@@ -67,13 +67,27 @@ impl State {
     /// Requests a link with this message. The default message describes the latest data loss, or else the latest event.
     pub(super) fn share(&mut self, message: Option<String>, with_lesson: bool) -> Vec<Effect> {
         let message = message.unwrap_or_else(|| {
-            let past = &self.timeline.marks[..self.timeline.marks.partition_point(|mark| mark.at_us <= self.at_us())];
+            let past = &self.past_marks();
             let latest_loss = past.iter().rev().find(|mark| mark.kind == Kind::Lost);
             latest_loss.or(latest_mark(past, u64::MAX)).map_or_else(|| sentence(RUN_START), shared_mark)
         });
         self.dialog = Some(Dialog::Share);
         self.link_draft = Shared::new(LinkDraft { message: message.clone(), with_lesson, link: None });
         vec![engine(HistoryRequest::Share { says: message, with_lesson })]
+    }
+
+    /// Waits for the link that the page was loaded at. No other lab opens before it.
+    pub fn await_first_link(&mut self) {
+        self.request_temporary_run();
+        self.shared_run.is_loading = true;
+    }
+
+    /// Notes that a shared or replayed run has been requested, and which lesson the user returns to.
+    pub(super) fn request_temporary_run(&mut self) {
+        if !self.is_shared_run() {
+            self.shared_run.own_lesson.clone_from(&self.lesson);
+        }
+        self.shared_run.is_requested = true;
     }
 
     /// Opens the run encoded in the URL.
@@ -93,7 +107,8 @@ impl State {
 
     /// Called when a lab opens. Gives a shared run its own progress, and opens any link that was waiting.
     pub(super) fn open_pending_link(&mut self) -> Vec<Effect> {
-        if std::mem::take(&mut self.shared_run.is_requested) {
+        if std::mem::take(&mut self.shared_run.is_requested) || self.saving == SaveState::Temporary {
+            self.shared_run.message = None;
             self.reset_shared_progress();
         } else {
             // The user has navigated elsewhere.
@@ -113,6 +128,7 @@ impl State {
     /// Handles a shared run opening, with or without its lesson.
     pub(super) fn handle_shared_run(&mut self, message: String, lesson: Option<String>) -> Vec<Effect> {
         self.notices.dismiss(&PageNotice::Engine(Notice::RecordedRun));
+        self.notices.dismiss_kind(&PageNotice::Engine(Notice::DamagedLink(String::new())));
         (self.shared_run.message, self.shared_run.is_loading, self.shared_run.is_shown) = (Some(message), false, true);
         self.lesson = lesson.filter(|id| LessonInfo::by_id(id).is_some());
         let text = self.request_lesson_text();
@@ -165,12 +181,18 @@ impl State {
 
     /// Leaves a shared run and returns to the recipient's own lab.
     pub(super) fn leave_shared_run(&mut self) -> Vec<Effect> {
+        let mut effects = self.return_to_own_lesson();
+        effects.push(engine(SessionRequest::Open { lesson: self.lesson.clone() }));
+        effects
+    }
+
+    /// Shows the recipient's own lesson, whose lab has not opened yet.
+    pub(super) fn return_to_own_lesson(&mut self) -> Vec<Effect> {
         let lesson = std::mem::take(&mut self.shared_run).own_lesson;
         self.leave_lab();
-        self.lesson.clone_from(&lesson);
-        let text = self.request_lesson_text();
         let address = Effect::SetFragment(Route::hash(lesson.as_deref()));
-        text.into_iter().chain([engine(SessionRequest::OpenLesson { lesson }), address]).collect()
+        self.lesson = lesson;
+        self.request_lesson_text().into_iter().chain([address]).collect()
     }
 }
 
@@ -219,7 +241,7 @@ mod tests {
         assert_eq!(*state.progress, saved);
 
         let effects = state.apply(Action::LeaveSharedRun);
-        let open = SessionRequest::OpenLesson { lesson: Some("first-records".into()) }.into();
+        let open = SessionRequest::Open { lesson: Some("first-records".into()) }.into();
         assert!(effects.contains(&Effect::Engine(open)), "{effects:?}");
         state.apply(opened("first-records"));
         assert_eq!((state.step(), &*state.progress), (0, &saved));
@@ -232,7 +254,9 @@ mod tests {
             [Effect::Engine(WorkerRequest::History(HistoryRequest::Share { says: message.into(), with_lesson }))]
         };
         assert_eq!(state.apply(Action::Share(None, true)), share("Start of the run.", true));
-        state.apply(from_engine(HistoryUpdate::Link(Err(LinkRefusal::TooLong)).into()));
+        state.apply(from_engine(
+            HistoryUpdate::Link { link: Err(LinkRefusal::TooLong), contents: Default::default() }.into(),
+        ));
         assert_eq!(state.link_draft.link, Some(Err(LinkRefusal::TooLong)));
         assert_eq!(state.apply(Action::Share(Some("Look!".into()), false)), share("Look!", false));
         assert_eq!((state.link_draft.link.is_none(), state.dialog), (true, Some(Dialog::Share)));

@@ -178,7 +178,10 @@ impl State {
                 self.starts.requested = Some(point);
                 self.terminals.close();
                 self.terminals.current = 0;
-                return vec![engine(new_cluster(point.value("set"))), Effect::FocusTerminal(0)];
+                return vec![
+                    engine(SessionRequest::Make(default_cluster(point.value("set")))),
+                    Effect::FocusTerminal(0),
+                ];
             }
             _ => {}
         }
@@ -189,7 +192,7 @@ impl State {
     pub(super) fn reset_request(&mut self) -> SessionRequest {
         let is_started = self.active_starting_point().is_some();
         self.starts.requested = None;
-        if is_started { new_cluster(String::new()) } else { SessionRequest::Reset }
+        if is_started { SessionRequest::ResetTo(default_cluster(String::new())) } else { SessionRequest::Reset }
     }
 
     /// Called when a lab opens. Begins the setup that requested it.
@@ -225,9 +228,9 @@ impl State {
     }
 }
 
-/// The request for the default cluster with these broker settings.
-fn new_cluster(settings: String) -> SessionRequest {
-    SessionRequest::Make(ClusterSpec { brokers: 3, controllers: 3, seed: 1, settings, ..ClusterSpec::default() })
+/// The default cluster with these broker settings.
+fn default_cluster(settings: String) -> ClusterSpec {
+    ClusterSpec { brokers: 3, controllers: 3, seed: 1, settings, ..ClusterSpec::default() }
 }
 
 #[cfg(test)]

@@ -50,7 +50,7 @@ fn typed_in(effects: &[Effect]) -> Vec<u32> {
 /// A sandbox in which the first starting point is busy in Terminal 1.
 fn starting() -> State {
     let mut state = sandbox(false);
-    assert_eq!(state.apply(RUN)[0], engine(new_cluster(String::new())));
+    assert_eq!(state.apply(RUN)[0], engine(SessionRequest::Make(default_cluster(String::new()))));
     assert_eq!((state.apply(RUN), state.starting_point()), (Vec::new(), Some(&STARTING_POINTS[0])));
     assert_eq!(typed_in(&open(&mut state, false)), [0]);
     receive(
@@ -123,9 +123,9 @@ fn a_restored_sandbox_is_judged_by_its_first_input() {
 fn a_reset_drops_the_settings_of_a_starting_point() {
     let mut state = sandbox(false);
     state.apply(Action::Start(StartAction::Select(5)));
-    assert_ne!(state.apply(RUN)[0], engine(new_cluster(String::new())));
+    assert_ne!(state.apply(RUN)[0], engine(SessionRequest::Make(default_cluster(String::new()))));
     open(&mut state, false);
-    assert_eq!(state.apply(Action::Reset)[0], engine(new_cluster(String::new())));
+    assert_eq!(state.apply(Action::Reset)[0], engine(SessionRequest::ResetTo(default_cluster(String::new()))));
 }
 
 #[test]

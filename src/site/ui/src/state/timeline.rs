@@ -31,8 +31,8 @@ pub enum TimelineAction {
     Undo,
     /// Switches to the run with this id.
     SwitchRun(u32),
-    /// Switches to the most recently created other run.
-    PreviousRun,
+    /// Switches to the run that the open one branched from.
+    OriginalRun,
     /// Deletes the run with this id.
     DeleteRun(u32),
 }
@@ -129,7 +129,11 @@ impl State {
                 self.restore_event_times(began_us, last_input_us);
             }
             HistoryUpdate::BackNow => return self.return_to_present(),
-            HistoryUpdate::Begun => return self.start_branch(),
+            HistoryUpdate::Begun { original } => {
+                let effects = self.start_branch();
+                self.fork.original = Some(original);
+                return effects;
+            }
             HistoryUpdate::GoesOnWith { terminals } => return self.switch_run(terminals),
             HistoryUpdate::Linked { says: message, lesson } => return self.handle_shared_run(message, lesson),
             HistoryUpdate::Line { anew: replace, moments: entries } => self.add_timeline_entries(replace, entries),
@@ -137,7 +141,10 @@ impl State {
             HistoryUpdate::Compared(comparison) => self.set_comparison(comparison),
             HistoryUpdate::Question(question) => self.handle_question(question),
             HistoryUpdate::Beside(view) => self.set_compared_view((*view).into()),
-            HistoryUpdate::Link(link) => self.link_draft.make_mut().link = Some(link),
+            HistoryUpdate::Link { link, contents } => {
+                self.link_draft.make_mut().link = Some(link);
+                self.run_contents = Shared::new(Some(contents));
+            }
         }
         Vec::new()
     }
@@ -162,9 +169,9 @@ impl State {
                 self.timeline.seek_us = Some(at_us);
                 return vec![engine(HistoryRequest::GoOnWith { run })];
             }
-            TimelineAction::PreviousRun => {
-                let previous = self.timeline.other_runs.iter().map(|run| run.id).max();
-                return previous.map(|run| self.timeline_action(TimelineAction::SwitchRun(run))).unwrap_or_default();
+            TimelineAction::OriginalRun => {
+                let original = self.fork.original.map(TimelineAction::SwitchRun);
+                return original.map(|action| self.timeline_action(action)).unwrap_or_default();
             }
             TimelineAction::DeleteRun(run) => return vec![engine(HistoryRequest::Drop { run })],
         };
@@ -241,7 +248,7 @@ impl State {
     }
 
     /// Completes a seek, and sends the next one if another was requested meanwhile.
-    fn finish_seek(&mut self) -> Vec<Effect> {
+    pub(super) fn finish_seek(&mut self) -> Vec<Effect> {
         self.prediction = None;
         let seek_us = self.timeline.seek_us.take();
         let mut effects = self.end_slowdown();
@@ -291,6 +298,9 @@ impl State {
     /// Stores the list of other runs.
     pub(super) fn handle_other_runs(&mut self, runs: Vec<Branch>) -> Vec<Effect> {
         let effects = self.open_computed_run(&runs);
+        if self.fork.original.take_if(|original| runs.iter().all(|run| run.id != *original)).is_some() {
+            self.notices.dismiss(&Notice::Branched);
+        }
         self.timeline.other_runs = Shared::new(runs);
         effects
     }
@@ -312,20 +322,32 @@ impl State {
     pub(super) fn update_marks(&mut self) {
         let hidden = self.hidden_events();
         if self.timeline.hidden != Some(hidden) {
-            let is_visible = |entry: &TimelineEntry| {
-                let is_fault = match &entry.what {
-                    // The learner's own inputs are never hidden.
-                    TimelineEvent::Did { .. } => return true,
-                    TimelineEvent::Complained { .. } if hidden.is_concealed => return true,
-                    TimelineEvent::Happened(event) => matches!(event.what, EventKind::Fault(_)),
-                    _ => false,
-                };
-                hidden.shows_event(entry.at_us, is_fault)
-            };
-            self.timeline.marks = Shared::new(marks(&self.timeline.entries, &is_visible));
+            self.timeline.marks = Shared::new(visible_marks(&self.timeline.entries, hidden));
             self.timeline.hidden = Some(hidden);
         }
     }
+
+    /// The markers of the run up to the displayed time. Unlike those on the timeline, none describes anything later.
+    pub(super) fn past_marks(&self) -> Vec<Mark> {
+        let is_undone = self.timeline.rewind.is_some_and(|rewind| rewind.undone);
+        let (entries, at_us) = (&self.timeline.entries, self.at_us());
+        let past = entries.partition_point(|entry| entry.at_us < at_us || entry.at_us == at_us && !is_undone);
+        visible_marks(&entries[..past], self.hidden_events())
+    }
+}
+
+fn visible_marks(entries: &[TimelineEntry], hidden: HiddenEvents) -> Vec<Mark> {
+    let is_visible = |entry: &TimelineEntry| {
+        let is_fault = match &entry.what {
+            // The learner's own inputs are never hidden.
+            TimelineEvent::Did { .. } => return true,
+            TimelineEvent::Complained { .. } if hidden.is_concealed => return true,
+            TimelineEvent::Happened(event) => matches!(event.what, EventKind::Fault(_)),
+            _ => false,
+        };
+        hidden.shows_event(entry.at_us, is_fault)
+    };
+    marks(entries, &is_visible)
 }
 
 #[cfg(test)]

@@ -158,6 +158,15 @@ fn a_rewind_changes_the_saved_progress_only_after_an_input() {
 }
 
 #[test]
+fn the_default_message_of_a_link_names_nothing_that_was_undone() {
+    let mut state = state(&["echo early", "echo late"]);
+    state.apply(rewound_to(4 * SECOND, RewindPosition { now_us: 5 * SECOND, undone: true }));
+    state.apply(view_at(4 * SECOND));
+    let sent = format!("{:?}", requests(state.apply(Action::Share(None, true))));
+    assert!(sent.contains("echo early") && !sent.contains("echo late"), "{sent}");
+}
+
+#[test]
 fn returning_from_a_branch_restores_the_original_progress() {
     let mut state = state(&[]);
     state.apply(rewound_to(3_500_000, RewindPosition { now_us: 4 * SECOND, undone: false }));
@@ -175,9 +184,11 @@ fn returning_from_a_branch_restores_the_original_progress() {
         lost: 0,
         moments: Vec::new(),
     };
-    state.apply(from_engine(HistoryUpdate::OtherRuns(vec![own]).into()));
+    state.apply(from_engine(HistoryUpdate::Begun { original: 1 }.into()));
+    let what_if = Branch { id: 2, ..own.clone() };
+    state.apply(from_engine(HistoryUpdate::OtherRuns(vec![own, what_if]).into()));
     assert_eq!(
-        navigate(&mut state, TimelineAction::PreviousRun),
+        navigate(&mut state, TimelineAction::OriginalRun),
         [WorkerRequest::History(HistoryRequest::GoOnWith { run: 1 })]
     );
     state.apply(from_engine(HistoryUpdate::GoesOnWith { terminals: 2 }.into()));

@@ -8,6 +8,7 @@ pub const DOWNLOAD: &str = msg!(labs_download);
 pub const OPEN: &str = msg!(labs_open);
 pub const DELETE: &str = msg!(labs_delete);
 pub const DELETE_CONFIRM: &str = msg!(labs_delete_confirm);
+pub const OPEN_ELSEWHERE: &str = msg!(labs_open_elsewhere);
 pub const OPEN_FILE: &str = msg!(labs_open_file);
 
 /// Whether a lab is running, when it was saved, and its size.

@@ -6,12 +6,9 @@ use crate::messages::msg;
 const MAX_ERROR_CHARS: usize = 200;
 
 pub const DISMISS: &str = msg!(notice_dismiss);
-pub const DOWNLOAD: &str = msg!(notice_download);
 pub const TAKE_OVER: &str = msg!(notice_take_over);
 pub const SAVE_CRASH: &str = msg!(notice_save_crash);
 pub const STORAGE_FULL: &str = msg!(notice_storage_full);
-pub const SECOND_TAB: &str = msg!(notice_second_tab);
-pub const TAKEN_OVER: &str = msg!(notice_taken_away);
 pub const NOT_IMPORTED: &str = msg!(notice_not_imported);
 pub const RECORDED_RUN: &str = msg!(notice_recorded_run);
 /// The replay of a recording diverged from the original.
@@ -19,12 +16,10 @@ pub const REPLAY_DIVERGED: &str = msg!(notice_replay_diverged);
 pub const BACK: &str = msg!(notice_back);
 /// Warns that Safari deletes a site's storage after seven days without a visit.
 pub const STORAGE_EXPIRES: &str = msg!(notice_storage_expires);
-pub const UPDATE_READY: &str = msg!(notice_newer);
 pub const RELOAD: &str = msg!(notice_reload);
 /// Says that an input after a rewind has started a new run.
 pub const BRANCHED: &str = msg!(notice_second_run);
 pub const BACK_TO_ORIGINAL: &str = msg!(notice_first_run);
-pub const STORAGE_RESTORED: &str = msg!(notice_storage_restored);
 pub const SAVED_LABS: &str = msg!(notice_show_saved_labs);
 
 pub fn memory_only(reason: &str) -> String {
@@ -37,6 +32,10 @@ pub fn other_version(version: &str) -> String {
 
 pub fn damaged_run(reason: &str) -> String {
     msg!(notice_damaged_run, reason = clause(reason))
+}
+
+pub fn damaged_link(reason: &str) -> String {
+    msg!(notice_damaged_link, reason = clause(reason))
 }
 
 pub fn not_exported(reason: &str) -> String {

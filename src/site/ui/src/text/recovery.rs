@@ -6,7 +6,6 @@ pub const TITLE: &str = msg!(safe_title);
 pub const ABOUT: &str = msg!(safe_about);
 pub const RESTART: &str = msg!(safe_restart);
 pub const SAVE: &str = super::notice::SAVE_CRASH;
-pub const SAVE_ABOUT: &str = msg!(safe_save_about);
 
 pub fn crash_message(error: &str) -> String {
     msg!(safe_error, error = super::notice::one_line(error))

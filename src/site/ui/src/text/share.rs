@@ -12,8 +12,8 @@ pub const OWN_LAB_NOTE: &str = msg!(share_own);
 pub const BACK: &str = super::notice::BACK;
 pub const SHARED_RUN_NOTICE: &str = msg!(share_theirs);
 
-pub fn link_note(length: usize) -> String {
-    msg!(share_about, length)
+pub fn link_note(length: usize, is_comparison: bool) -> String {
+    if is_comparison { msg!(share_about_comparison, length) } else { msg!(share_about, length) }
 }
 
 pub fn refusal(reason: LinkRefusal) -> &'static str {

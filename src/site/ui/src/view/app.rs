@@ -52,7 +52,7 @@ pub struct App {
     focus: Option<Effect>,
     /// The acknowledgements to publish after rendering, as attribute and number.
     acknowledgements: Vec<(&'static str, u32)>,
-    /// The `beforeunload` listener that asks for confirmation while a program is running. It is not used in an iframe,
+    /// The `beforeunload` listener that asks for confirmation before work is lost. It is not used in an iframe,
     /// where it would block the embedding page.
     unload_guard: Option<Listener<Event>>,
 }
@@ -79,11 +79,15 @@ impl Component for App {
         if let Some(request) = state.default_variant(&route) {
             cx.props().engine.emit(request);
         }
-        cx.props().host.emit(WindowRequest::Open { lesson });
+        let link = if let Route::Run(link) = &route { Some(link.clone()) } else { None };
+        if link.is_some() {
+            state.await_first_link();
+        }
+        cx.props().host.emit(WindowRequest::Open { lesson, link });
         if let Some(id) = unknown {
             state.apply(Action::Route(Route::Lesson(id)));
         }
-        if matches!(route, Route::Tool(_) | Route::Run(_) | Route::Console | Route::Variant(..) | Route::Puzzle(_)) {
+        if matches!(route, Route::Tool(_) | Route::Console | Route::Variant(..) | Route::Puzzle(_)) {
             for effect in state.apply(Action::Route(route)) {
                 match effect {
                     Effect::Host(request) => cx.props().host.emit(request),
@@ -131,7 +135,7 @@ impl Component for App {
         let escape_toggles = matches!(self.shortcut(ESCAPE), Some(Action::ShortcutMode(_)));
         self.keys.sync(self.state.shortcut_mode, escape_toggles, was_escape);
         self.keys.terminal.set(self.state.terminals.current);
-        if self.state.terminals.is_busy() != self.unload_guard.is_some() {
+        if self.state.should_confirm_leaving() != self.unload_guard.is_some() {
             let listen = |window: web_sys::Window| {
                 Listener::new(window.into(), "beforeunload", |event: Event| dom::ask_before_leaving(&event))
             };
@@ -165,7 +169,7 @@ impl Component for App {
                     Action::FocusPane(Pane::Terminals)
                 })}>{ text::SKIP }</a> }
                 { top_bar(state, &self.dispatch) }
-                { notice_list(&state.notices, &self.dispatch) }{ super::notices::replay_bar(state, &self.dispatch) }
+                { notice_list(state, &self.dispatch) }{ super::notices::replay_bar(state, &self.dispatch) }
                 if state.what_if.is_open() { { what_if_view(state, &self.dispatch) } } else { { rewind_banner(state, &self.dispatch) }{ prediction_panel(state, &self.dispatch) }
                     if state.is_challenge() { { challenge_screen(state, &self.dispatch) } } else { { screen(state, &self.dispatch) } } }
                 if state.what_if.is_open() { { timeline(state, &self.dispatch) } }
@@ -264,6 +268,7 @@ impl App {
                     dom::replace_hash(&Route::hash(Some(&id)));
                 }
             }
+            Effect::SetRootAttribute(name, value) => dom::set_root_attribute(name, Some(value)),
             Effect::Acknowledge(attribute, id) => self.acknowledgements.push((attribute, id)),
         }
     }

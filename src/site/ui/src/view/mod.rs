@@ -15,6 +15,7 @@ mod notices;
 mod panes;
 mod prediction;
 mod rewind_banner;
+mod run_contents;
 mod runs;
 mod screen;
 mod share;

@@ -3,23 +3,18 @@
 use super::kit::{Button, Glyph};
 use crate::{
     messages::msg,
-    protocol::{InspectRequest, Notice, RecoveryReason, ResumeRequest},
-    state::{
-        Dialog, State,
-        action::Action,
-        notices::{Notices, PageNotice},
-        timeline::TimelineAction,
-    },
+    protocol::{Notice, RecoveryReason, ResumeRequest, SaveState, SessionRequest},
+    state::{Dialog, State, action::Action, notices::PageNotice, timeline::TimelineAction},
     text::{notice as strings, share},
 };
 use yew::prelude::*;
 
 /// The notices under the top bar.
-pub fn notice_list(notices: &Notices, dispatch: &Callback<Action>) -> Html {
+pub fn notice_list(state: &State, dispatch: &Callback<Action>) -> Html {
     html! {
         <div class="notices" role="status">
-            { for notices.all().iter().map(|page_notice| {
-                let (sentence, button) = parts(page_notice);
+            { for state.notices.all().iter().map(|page_notice| {
+                let (sentence, button) = parts(state, page_notice);
                 let dismissed = page_notice.clone();
                 html! {
                     <div class={classes!("notice", is_informational(page_notice).then_some("is-quiet"))}>
@@ -65,7 +60,7 @@ fn is_informational(page_notice: &PageNotice) -> bool {
             | PageNotice::StorageExpires
             | PageNotice::UpdateReady
             | PageNotice::StoppedPrograms(_)
-            | PageNotice::Engine(Notice::RecordedRun)
+            | PageNotice::Engine(Notice::RecordedRun | Notice::TemporaryCluster | Notice::ArchivedOtherVersion)
     )
 }
 
@@ -82,34 +77,51 @@ fn recovery_message(reason: RecoveryReason) -> String {
 /// A notice's action button: its label and its action.
 type NoticeButton = (&'static str, fn() -> Action);
 
+fn open_settings() -> Action {
+    Action::Dialog(Some(Dialog::Settings))
+}
+
+/// What the page says about a lab that is not being saved as usual.
+fn saving_parts(saving: &SaveState) -> (String, Option<NoticeButton>) {
+    let take_over: NoticeButton = (strings::TAKE_OVER, || Action::Engine(SessionRequest::TakeOver.into()));
+    match saving {
+        SaveState::OtherTab => (msg!(notice_other_tab).into(), Some(take_over)),
+        SaveState::OlderTab => (msg!(notice_older_tab).into(), Some(take_over)),
+        SaveState::Full => (strings::STORAGE_FULL.into(), Some((strings::SAVED_LABS, open_settings))),
+        SaveState::Unavailable(reason) => (strings::memory_only(reason), Some((crate::text::SETTINGS, open_settings))),
+        SaveState::Saved | SaveState::Temporary => (String::new(), None),
+    }
+}
+
 /// A notice's text and its action button.
-fn parts(page_notice: &PageNotice) -> (String, Option<NoticeButton>) {
-    let download: fn() -> Action = || Action::Engine(InspectRequest::DownloadJournal.into());
-    let labs: fn() -> Action = || Action::Dialog(Some(Dialog::Settings));
+fn parts(state: &State, page_notice: &PageNotice) -> (String, Option<NoticeButton>) {
+    let labs: fn() -> Action = open_settings;
     match page_notice {
-        PageNotice::Engine(Notice::MemoryOnly(reason)) => {
-            (strings::memory_only(reason), Some((strings::DOWNLOAD, download)))
+        PageNotice::Saving => saving_parts(&state.saving),
+        PageNotice::Engine(Notice::LabsUnavailable(reason)) => (msg!(notice_labs_unavailable, reason), None),
+        PageNotice::Engine(Notice::ArchivedOtherVersion) => {
+            (msg!(notice_archived_other).into(), Some((strings::SAVED_LABS, labs)))
         }
-        PageNotice::Engine(Notice::StorageFull) => (strings::STORAGE_FULL.into(), Some((strings::DOWNLOAD, download))),
-        PageNotice::Engine(Notice::KeepsAgain) => (strings::STORAGE_RESTORED.into(), None),
+        PageNotice::Engine(Notice::TemporaryCluster) => {
+            (msg!(notice_temporary_cluster).into(), Some((strings::BACK, || Action::LeaveSharedRun)))
+        }
+        PageNotice::Engine(Notice::BranchNotReplayed) => (msg!(notice_branch_not_replayed).into(), None),
+        PageNotice::Engine(Notice::DamagedLink(reason)) => (strings::damaged_link(reason), None),
         PageNotice::Engine(Notice::DamagedLab(reason)) => {
             (strings::damaged_lab(reason), Some((strings::SAVED_LABS, labs)))
         }
         PageNotice::Engine(Notice::DamagedFile(reason)) => (strings::damaged_file(reason), None),
         PageNotice::Engine(Notice::RecordedRun) => {
-            (strings::RECORDED_RUN.into(), Some((strings::BACK, || Action::RestartEngine)))
+            (strings::RECORDED_RUN.into(), Some((strings::BACK, || Action::LeaveSharedRun)))
         }
         PageNotice::Engine(Notice::OtherVersion(version)) => (strings::other_version(version), None),
         PageNotice::Engine(Notice::Astray) => (strings::REPLAY_DIVERGED.into(), None),
         PageNotice::Engine(Notice::DamagedRun(reason)) => (strings::damaged_run(reason), None),
         PageNotice::Engine(Notice::NotExported(reason)) => (strings::not_exported(reason), None),
-        PageNotice::Engine(Notice::SecondTab) => {
-            (strings::SECOND_TAB.into(), Some((strings::TAKE_OVER, || Action::TakeOver)))
-        }
-        PageNotice::TakenOver => (strings::TAKEN_OVER.into(), Some((strings::TAKE_OVER, || Action::TakeOver))),
-        PageNotice::Crashed { message: error, has_journal } => {
-            (strings::crashed(error), has_journal.then_some((strings::SAVE_CRASH, (|| Action::SaveCrash) as _)))
-        }
+        PageNotice::Crashed { message: error, has_journal } => (
+            strings::crashed(error),
+            has_journal.then_some((strings::SAVE_CRASH, (|| Action::Dialog(Some(Dialog::FailedRun))) as _)),
+        ),
         PageNotice::UnknownLesson(id) => (strings::unknown_lesson(id), None),
         PageNotice::UnknownVariant => (msg!(challenge_no_variant, max = ottla_prose::MAX_VARIANT), None),
         PageNotice::NotImported => (strings::NOT_IMPORTED.into(), None),
@@ -124,10 +136,13 @@ fn parts(page_notice: &PageNotice) -> (String, Option<NoticeButton>) {
             (msg!(resume_stopped).into(), Some((msg!(resume_restart_programs), || Action::RestartPrograms)))
         }
         PageNotice::OutdatedLab => (msg!(outdated_lab).into(), Some((msg!(outdated_start), || Action::Reset))),
-        PageNotice::UpdateReady => (strings::UPDATE_READY.into(), Some((strings::RELOAD, || Action::UpdateSite))),
+        PageNotice::UpdateReady => {
+            let text = if state.is_saved() { msg!(notice_newer) } else { msg!(notice_newer_unsaved) };
+            (text.into(), Some((strings::RELOAD, || Action::UpdateSite)))
+        }
         PageNotice::Branched => (
             strings::BRANCHED.into(),
-            Some((strings::BACK_TO_ORIGINAL, || Action::Timeline(TimelineAction::PreviousRun))),
+            Some((strings::BACK_TO_ORIGINAL, || Action::Timeline(TimelineAction::OriginalRun))),
         ),
         PageNotice::SharedRun => (share::SHARED_RUN_NOTICE.into(), Some((share::BACK, || Action::LeaveSharedRun))),
         PageNotice::StorageExpires => (strings::STORAGE_EXPIRES.into(), Some((strings::SAVED_LABS, labs))),

@@ -1,6 +1,9 @@
 //! The Share dialog, and the landing view of a shared run. A link's message is always rendered as plain text.
 
-use super::kit::{Button, CopyButton, Dialog, filter_dispatch, use_dispatch};
+use super::{
+    kit::{Button, CopyButton, Dialog, filter_dispatch, use_dispatch},
+    run_contents::Contents,
+};
 use crate::{
     dom,
     messages::msg,
@@ -27,14 +30,15 @@ pub fn share(state: &State, dispatch: &Callback<Action>) -> Html {
             Some(Action::Share(Some(message.clone()), input.checked()))
         })
     };
+    let is_comparison = (*state.run_contents).as_ref().is_some_and(|contents| contents.is_comparison);
     let link = match &draft.link {
         Some(Err(refusal)) => html! {
             <>
                 <p role="alert">{ strings::refusal(*refusal) }</p>
-                <Button label={crate::text::settings::DOWNLOAD} class="is-main" on={dispatch.reform(|_| Action::Engine(InspectRequest::DownloadJournal.into()))} />
+                <Button label={crate::text::settings::DOWNLOAD} class="is-main" on={dispatch.reform(|_| Action::Engine(InspectRequest::DownloadSharedRun.into()))} />
             </>
         },
-        link => html! { <ShareLink link={link.clone().and_then(Result::ok)} /> },
+        link => html! { <ShareLink link={link.clone().and_then(Result::ok)} {is_comparison} /> },
     };
     html! {
         <Dialog title={strings::TITLE}>
@@ -43,6 +47,7 @@ pub fn share(state: &State, dispatch: &Callback<Action>) -> Html {
                 if state.lesson.is_some() {
                     <label class="choice"><input type="checkbox" checked={with_lesson} onchange={lesson} />{ strings::WITH_LESSON }</label>
                 }
+                <Contents contents={state.run_contents.clone()} />
                 { link }
             </div>
         </Dialog>
@@ -53,6 +58,7 @@ pub fn share(state: &State, dispatch: &Callback<Action>) -> Html {
 struct ShareLinkProps {
     /// The encoded run, once the engine has sent it.
     link: Option<String>,
+    is_comparison: bool,
 }
 
 /// The link and its Copy button. The run is first checked for passwords. If it has one, the link is shown only after
@@ -79,7 +85,7 @@ fn ShareLink(props: &ShareLinkProps) -> Html {
         <>
             <code class="share-link" tabindex="0">{ link.clone() }</code>
             <CopyButton text={link.clone().unwrap_or_default()} label={strings::COPY} shows_label=true disabled={link.is_none()} class="is-main" />
-            <p class="muted">{ strings::link_note(link.map_or(0, |link| link.len())) }</p>
+            <p class="muted">{ strings::link_note(link.map_or(0, |link| link.len()), props.is_comparison) }</p>
         </>
     }
 }

@@ -58,13 +58,6 @@ impl Engine {
         lesson.challenge.as_ref().map(|_| lesson.lab.seed)
     }
 
-    /// Whether the learner has worked on the open lesson without finishing it.
-    #[cfg(any(test, target_arch = "wasm32"))]
-    pub(crate) fn has_unfinished_work(&self) -> bool {
-        let has_input = self.newest().entries().iter().any(|entry| super::history::is_user_input(&entry.input));
-        (has_input || self.newest().starts_from_disks()) && !self.session.as_ref().is_some_and(Session::is_solved)
-    }
-
     pub(super) fn variant_update(&self) -> Option<WorkerUpdate> {
         let session = self.session.as_ref()?;
         let variant = session.lesson().challenge.as_ref()?.describe(self.newest(), session.is_solved());

@@ -77,13 +77,12 @@ fn a_reload_keeps_the_variant_and_its_passed_check() {
     let (mut store, mut engine) = (MemoryStore::default(), open(2));
     engine.start_saving(store.fresh(ID));
     let variant = variant_in(engine.initial_updates());
-    assert_eq!((variant.number, variant.is_solved, engine.has_unfinished_work()), (2, false, false));
+    assert_eq!((variant.number, variant.is_solved, engine.has_work()), (2, false, false));
     for text in variant.solution.clone() {
         engine.handle_request(&InputRequest::Apply(LabInput::Type { terminal: 0, text }).into());
         (0..30).for_each(|_| drop(engine.advance(100_000)));
     }
-    assert!(engine.has_unfinished_work());
-    assert!(check(&mut engine).is_passed() && !engine.has_unfinished_work());
+    assert!(check(&mut engine).is_passed() && engine.has_work(), "a solution is work too");
 
     store.apply_batch(engine.take_batch(1_000));
     let (slot, stored) = store.open(ID).unwrap();

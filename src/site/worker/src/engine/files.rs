@@ -1,12 +1,10 @@
-//! Handles the requests of the Files dialog, and accounts for uploads in what the engine stores and sends.
+//! Handles the requests of the Files dialog.
 
 use super::Engine;
-use ottla_lab::uploaded_bytes;
 use ottla_view::{
-    FileContent, LabInput, MAX_RUN_UPLOAD_BYTES,
+    FileContent, LabInput,
     messages::{FilesRequest, FilesUpdate},
 };
-use ottla_world::JournalEntry;
 
 impl Engine {
     pub(super) fn handle_files(&self, request: &FilesRequest) -> FilesUpdate {
@@ -36,10 +34,4 @@ pub(super) fn for_timeline(input: &LabInput) -> LabInput {
         LabInput::Upload { path, .. } => LabInput::Upload { path: path.clone(), content: FileContent::default() },
         other => other.clone(),
     }
-}
-
-/// The bytes by which stored journals may exceed their usual limit because of uploads.
-pub(super) fn upload_allowance<'a>(journals: impl IntoIterator<Item = &'a [JournalEntry<LabInput>]>) -> usize {
-    let uploaded: u64 = journals.into_iter().map(uploaded_bytes).sum();
-    2 * uploaded.min(MAX_RUN_UPLOAD_BYTES) as usize
 }

@@ -6,7 +6,7 @@ use super::{
     open::{embedded_lesson, in_variant},
     playback::Playback,
 };
-use ottla_lab::{LabJournal, Link, LinkError, protocol::LabInput, recorded_hash};
+use ottla_lab::{Lab, LabJournal, Link, LinkError, protocol::LabInput, recorded_hash};
 use ottla_lesson::LessonDefinition;
 use ottla_view::messages::{HistoryUpdate, LinkRefusal, Notice, SessionUpdate, WorkerUpdate};
 use ottla_world::Time;
@@ -65,15 +65,21 @@ impl Engine {
         updates
     }
 
-    /// A link to the open run, or to both runs of a comparison, at the moment that is shown.
+    /// A link to [`Engine::shared_lab`] at the moment that is shown, with the other run of a comparison, and what it contains.
     pub(super) fn share(&self, says: &str, with_lesson: bool) -> WorkerUpdate {
         let lesson = self.session.as_ref().filter(|_| with_lesson).map(|session| session.lesson().id.clone());
-        let link = self.newest().comparison_link(self.compared_journal().as_ref(), self.lab.now(), lesson, says);
-        HistoryUpdate::Link(link.map_err(|error| match error {
+        let (lab, compared) = (self.shared_lab(), self.compared_lab());
+        let link = lab.comparison_link(compared.map(Lab::journal).as_ref(), self.lab.now(), lesson, says);
+        let link = link.map_err(|error| match error {
             LinkError::FromDisks => LinkRefusal::FromDisks,
             _ => LinkRefusal::TooLong,
-        }))
-        .into()
+        });
+        HistoryUpdate::Link { link, contents: lab.contents(compared) }.into()
+    }
+
+    /// The run up to the moment that is shown. Two runs differ only after they part, so a comparison is shared whole.
+    pub(super) fn shared_lab(&self) -> &Lab {
+        if self.history.is_compared() { self.newest() } else { &self.lab }
     }
 }
 

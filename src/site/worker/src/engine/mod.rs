@@ -34,8 +34,6 @@ mod steps;
 mod updates;
 
 pub use clock::Clock;
-pub use code::code_key;
-pub use history::branches_key;
 pub use link::LinkTarget;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use open::in_variant;
@@ -44,10 +42,9 @@ pub(crate) use resume::Reopening;
 pub use resume::Replay;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use revision::stored_revision;
-pub use run::{RunValues, run_key};
-pub use screen::screen_key;
+pub use run::RunValues;
 
-use crate::store::{LabWriter, StoreOp};
+use crate::store::LabWriter;
 use code::CodeState;
 use history::History;
 use ottla_lab::{
@@ -63,9 +60,6 @@ use playback::Playback;
 use run::RunWriter;
 use screen::Screen;
 use std::collections::BTreeSet;
-
-#[allow(deprecated)]
-pub use crate::compat::{Arrival, left_key};
 
 /// The number of terminals in a new lab.
 const TERMINALS: u32 = 2;
@@ -95,8 +89,10 @@ pub struct Engine {
     /// `None` if the lab is not saved. Disk changes are then not tracked.
     lab_writer: Option<LabWriter>,
     run_writer: RunWriter,
-    /// A pending write that stores the disks that the run recovered from, or deletes those of an earlier lab.
-    recovery_op: Option<StoreOp>,
+    /// The last recovery from disks.
+    recovery: Option<Box<resume::Recovery>>,
+    /// How often the user has changed the lab or its code since it was opened.
+    edits: u64,
     playback: Playback,
     terminals: u32,
     restored: bool,
@@ -147,6 +143,11 @@ impl Engine {
         }
     }
 
+    /// Whether the page is hidden.
+    pub fn is_hidden(&self) -> bool {
+        self.clock.is_hidden()
+    }
+
     /// The lab that is shown.
     pub fn lab(&self) -> &Lab {
         self.test_lab().unwrap_or(&self.lab)
@@ -157,6 +158,8 @@ impl Engine {
 mod advance_tests;
 #[cfg(test)]
 mod auto_pause_tests;
+#[cfg(test)]
+mod contents_tests;
 #[cfg(test)]
 mod divergence_tests;
 #[cfg(test)]

@@ -86,7 +86,8 @@ impl Engine {
         Engine {
             lab_writer: None,
             run_writer: RunWriter::default(),
-            recovery_op: None,
+            recovery: None,
+            edits: 0,
             playback: Playback::default(),
             session,
             clock: Clock::default(),

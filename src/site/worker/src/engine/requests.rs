@@ -1,6 +1,6 @@
 //! Dispatches the window's requests, with one handler per group.
 
-use super::{Engine, FORCE_UPDATE_US, MAX_WATCHED_PARTITIONS};
+use super::{Engine, FORCE_UPDATE_US, MAX_WATCHED_PARTITIONS, history::is_user_input};
 use ottla_view::{
     Explanation, LabInput, Symptom,
     messages::{
@@ -130,6 +130,11 @@ impl Engine {
                 vec![InspectUpdate::Console { id: *id, response: Some(self.lab.console_query(query)) }.into()]
             }
             InspectRequest::DownloadJournal => vec![InspectUpdate::Journal(self.newest().journal().to_text()).into()],
+            InspectRequest::DownloadSharedRun => {
+                vec![InspectUpdate::Journal(self.shared_lab().journal().to_text()).into()]
+            }
+            InspectRequest::ListJournalContents(_) => Vec::new(),
+            InspectRequest::ListRunContents => vec![InspectUpdate::RunContents(self.newest().contents(None)).into()],
         }
     }
 
@@ -160,6 +165,7 @@ impl Engine {
         if let (Some(rehearser), Some(session)) = (&mut self.rehearser, &self.session) {
             rehearser.record_input(&self.lab, session, input);
         }
+        self.edits += u64::from(is_user_input(input));
         self.expect_moments(input);
         self.auto_pause.record_input(input, self.lab.now());
         self.history.record_input(&self.lab, input);
@@ -182,6 +188,6 @@ fn reads_files(request: &WorkerRequest) -> bool {
         WorkerRequest::Files(_)
             | WorkerRequest::Input(InputRequest::Complete { .. })
             | WorkerRequest::History(HistoryRequest::Share { .. })
-            | WorkerRequest::Inspect(InspectRequest::DownloadJournal)
+            | WorkerRequest::Inspect(InspectRequest::DownloadJournal | InspectRequest::ListRunContents)
     )
 }

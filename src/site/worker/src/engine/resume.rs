@@ -6,11 +6,11 @@ use super::{
     history::{LessonProgress, RunReplay, is_user_input},
     open::{embedded_lesson, in_variant},
     revision::stored_goals,
-    run::{self, ResumePoint, RunValues, recovery_key},
+    run::{self, ResumePoint, RunValues},
     screen::Screen,
     snapshot::Snapshot,
 };
-use crate::store::{StorageSlot, StoreOp, StoredLab};
+use crate::store::{StorageSlot, StoreOp, StoredLab, keys};
 use ottla_lab::{DiskContents, Lab, LabConfig, LabJournal, protocol::LabInput};
 use ottla_lesson::{AutoPause, LessonDefinition, Session};
 use ottla_view::messages::{Notice, RecoveryReason, ResumeUpdate, SessionUpdate, WorkerUpdate};
@@ -38,7 +38,7 @@ impl std::fmt::Debug for Replay<'_> {
 
 /// The last recovery from disks. Later reloads replay from here, so one fallback does not cause the next.
 #[derive(Debug, Serialize, Deserialize)]
-struct Recovery {
+pub(super) struct Recovery {
     lab: u32,
     reason: RecoveryReason,
     /// The [`LabInput::Reopened`] entry that it added to the journal; `None` if it started a new journal.
@@ -49,6 +49,19 @@ struct Recovery {
     /// The commands that restart the programs that the recovery stopped.
     #[serde(default)]
     programs: Vec<(u32, String)>,
+    #[serde(skip)]
+    pub(super) is_stored: bool,
+}
+
+impl Recovery {
+    /// The write that stores it, unless that has been tried.
+    pub(super) fn take_op(&mut self, slot: &StorageSlot) -> Option<StoreOp> {
+        if std::mem::replace(&mut self.is_stored, true) {
+            return None;
+        }
+        self.lab = slot.number;
+        Some(StoreOp::Put { key: keys::recovery(&slot.lab), value: serde_json::to_string(self).ok()? })
+    }
 }
 
 impl Engine {
@@ -107,8 +120,10 @@ struct Resumption {
     replay: RunReplay,
     has_ended: bool,
     engine: Engine,
-    /// The recovery that the run starts from, if the learner has not acted since and so may not have seen it.
-    unseen_recovery: Option<Recovery>,
+    /// The recovery that the run starts from.
+    recovery: Option<Recovery>,
+    /// Whether the learner has not acted since that recovery, and so may not have seen it.
+    is_untouched: bool,
 }
 
 impl<'a> Reopening<'a> {
@@ -147,8 +162,12 @@ impl<'a> Reopening<'a> {
     pub(crate) fn finish(self) -> Result<Engine, String> {
         let Reopening { stored, lesson, replay } = self;
         let resumed = replay.and_then(|resumption| stored.resume(resumption));
+        let has_resumed = resumed.is_ok();
         let mut engine = resumed.or_else(|reason| stored.recover(lesson, reason))?;
         engine.restore_branches(stored.values.branches.as_deref().unwrap_or_default());
+        if let Some(journal) = stored.whole_journal().filter(|_| !has_resumed) {
+            engine.keep_unless_continued(journal);
+        }
         Ok(engine)
     }
 }
@@ -167,9 +186,6 @@ impl StoredRun<'_> {
     fn begin_replay(&self, lesson: Option<LessonDefinition>) -> Result<Resumption, RecoveryReason> {
         let text = self.values.journal.as_deref().and_then(|text| run::read(text, &self.slot));
         let journal = text.and_then(|text| LabJournal::parse(text).ok()).ok_or(RecoveryReason::NoJournal)?;
-        if journal.header.other_version().is_some() {
-            return Err(RecoveryReason::EngineChanged);
-        }
         let (lab, recovery) = self.origin(&journal)?;
         let is_untouched = !journal.entries.iter().skip(lab.entries().len()).any(|entry| is_user_input(&entry.input));
         let auto_pause = lesson.as_ref().map(|lesson| AutoPause::new(lesson, lab.now())).unwrap_or_default();
@@ -182,11 +198,11 @@ impl StoredRun<'_> {
         let end = Time::from_micros(self.now_us()).max(last_input);
         let start = Snapshot { screen, ..engine.snapshot() };
         let replay = RunReplay::new(start, journal.entries, end, self.progress.clone());
-        Ok(Resumption { replay, has_ended: false, engine, unseen_recovery: recovery.filter(|_| is_untouched) })
+        Ok(Resumption { replay, has_ended: false, engine, recovery, is_untouched })
     }
 
     fn resume(&self, resumption: Resumption) -> Result<Engine, RecoveryReason> {
-        let Resumption { replay, has_ended: true, mut engine, unseen_recovery } = resumption else {
+        let Resumption { replay, has_ended: true, mut engine, recovery, is_untouched } = resumption else {
             return Err(RecoveryReason::TooSlow);
         };
         let mut player = replay.finish();
@@ -202,13 +218,30 @@ impl StoredRun<'_> {
         engine.restored = true;
         engine.clock.set(!self.point.as_ref().is_some_and(|point| point.paused), engine.clock.speed());
         engine.expect_step_start();
-        if let Some(recovery) = unseen_recovery {
+        if let Some(recovery) = recovery.as_ref().filter(|_| is_untouched) {
             let updates = engine.recovery_updates(recovery.reason, &recovery.programs);
             engine.reopen_updates.extend(updates);
         }
+        engine.recovery = recovery.map(|recovery| Box::new(Recovery { is_stored: true, ..recovery }));
         engine.restore_check(self.check());
         engine.start_saving(self.slot.clone());
         Ok(engine)
+    }
+
+    fn recovery(&self) -> Option<Recovery> {
+        let recovery = serde_json::from_str::<Recovery>(self.values.recovery.as_deref()?).ok();
+        recovery.filter(|recovery| recovery.lab == self.slot.number)
+    }
+
+    /// The text of the stored journal, with the disks that it starts from if those are stored.
+    fn whole_journal(&self) -> Option<String> {
+        let text = run::read(self.values.journal.as_deref()?, &self.slot)?;
+        let origin = self.recovery().filter(|recovery| recovery.entry.is_none()).and_then(|recovery| recovery.origin);
+        let journal = LabJournal::parse(text).ok().filter(|journal| journal.header.lab.get("without_disks").is_some());
+        Some(match origin.zip(journal) {
+            Some((header, journal)) => LabJournal { header, ..journal }.to_text(),
+            None => text.to_owned(),
+        })
     }
 
     fn check(&self) -> Option<SavedCheck> {
@@ -222,9 +255,8 @@ impl StoredRun<'_> {
     /// The lab to replay from: that of the run's last recovery if it is stored, otherwise the run's first.
     fn origin(&self, journal: &LabJournal) -> Result<(Lab, Option<Recovery>), RecoveryReason> {
         let index = journal.entries.iter().rposition(is_reopened);
-        let recovery = self.values.recovery.as_deref().and_then(|text| serde_json::from_str::<Recovery>(text).ok());
         let entry = index.map(|index| &journal.entries[index]);
-        let recovery = recovery.filter(|recovery| recovery.lab == self.slot.number && recovery.entry.as_ref() == entry);
+        let recovery = self.recovery().filter(|recovery| recovery.entry.as_ref() == entry);
         // A recovery that added no entry started a new journal. It applies only if this is such a journal, stored
         // without its disks.
         let recovery = recovery.filter(|_| entry.is_some() || journal.header.lab.get("without_disks").is_some());
@@ -267,9 +299,8 @@ impl StoredRun<'_> {
 
         let entry = engine.lab.entries().iter().rfind(|entry| is_reopened(entry)).cloned();
         let screen = engine.screen.clone();
-        let recovery = Recovery { lab: self.slot.number, reason, entry, origin, screen, programs };
-        let key = recovery_key(&self.slot.lab);
-        engine.recovery_op = serde_json::to_string(&recovery).ok().map(|value| StoreOp::Put { key, value });
+        let recovery = Recovery { lab: self.slot.number, reason, entry, origin, screen, programs, is_stored: false };
+        engine.recovery = Some(Box::new(recovery));
         Ok(engine)
     }
 }

@@ -2,32 +2,11 @@
 //!
 //! Both values are written in the same transaction as the lab's record. The lab still opens from its disks without them.
 
-use super::{
-    challenge::SavedCheck,
-    files::upload_allowance,
-    history::{LessonProgress, branches_key},
-    screen::screen_key,
-};
-use crate::store::{StorageSlot, StoreOp};
+use super::{challenge::SavedCheck, history::LessonProgress};
+use crate::store::{StorageSlot, StoreOp, keys};
 use ottla_lab::{ENGINE_VERSION, Lab};
 use ottla_world::{Journal, JournalHeader};
 use serde::{Deserialize, Serialize};
-
-/// The maximum size of a stored journal, plus an allowance for uploads. A lab with a longer one reopens from its disks.
-const MAX_JOURNAL_BYTES: usize = 400_000;
-
-/// The name of the value that holds a lab's journal.
-pub fn run_key(lab: &str) -> String {
-    format!("run:{lab}")
-}
-
-fn resume_key(lab: &str) -> String {
-    format!("resume:{lab}")
-}
-
-pub(super) fn recovery_key(lab: &str) -> String {
-    format!("recovery:{lab}")
-}
 
 /// The named values that are stored beside a lab's disks, by key. Any of them may be missing or damaged.
 #[derive(Clone, Debug, Default)]
@@ -40,14 +19,9 @@ pub struct RunValues {
 }
 
 impl RunValues {
-    /// The keys of the values of a lesson's lab or of the sandbox.
-    pub fn keys(lab: &str) -> [String; 5] {
-        [run_key(lab), resume_key(lab), recovery_key(lab), screen_key(lab), branches_key(lab)]
-    }
-
     /// Collects the values of a lab; `get` looks one up by its key.
     pub fn read(lab: &str, get: impl FnMut(String) -> Option<String>) -> RunValues {
-        let [journal, resume_point, recovery, screen, branches] = RunValues::keys(lab).map(get);
+        let [journal, resume_point, recovery, screen, branches] = keys::of_runs(lab).map(get);
         RunValues { journal, resume_point, recovery, screen, branches }
     }
 
@@ -107,7 +81,7 @@ impl RunWriter {
         let mut ops = Vec::new();
         let has_new_entries = self.entries.replace(lab.entries().len()) != Some(lab.entries().len());
         if has_new_entries {
-            ops.push(StoreOp::Put { key: run_key(&slot.lab), value: journal_value(lab, slot) });
+            ops.push(StoreOp::Put { key: keys::run(&slot.lab), value: journal_value(lab, slot) });
         }
         let hash = lab.world().history_hash();
         let is_unchanged = self.unsettled_hash.replace(hash) == Some(hash) && !has_new_entries;
@@ -116,16 +90,16 @@ impl RunWriter {
         let (now_us, programs) = (lab.now().as_micros(), lab.restart_commands());
         let point = ResumePoint { lab: slot.number, now_us, history_hash, paused, progress, programs, check };
         if self.point.as_ref() != Some(&point) {
-            ops.extend(serde_json::to_string(&point).map(|value| StoreOp::Put { key: resume_key(&slot.lab), value }));
+            ops.extend(serde_json::to_string(&point).map(|value| StoreOp::Put { key: keys::resume(&slot.lab), value }));
             self.point = Some(point);
         }
         ops
     }
 }
 
-/// The lab's number and its journal, or an empty string if the journal is too long.
+/// The lab's number and its journal.
 fn journal_value(lab: &Lab, slot: &StorageSlot) -> String {
-    // The disks that a recovered run starts from are stored once, under `recovery_key`, not with every input.
+    // The disks that a recovered run starts from are stored once, with the recovery, not with every input.
     let header = if lab.starts_from_disks() {
         let config = lab.config();
         let origin = serde_json::json!({ "config": config, "without_disks": true });
@@ -133,9 +107,7 @@ fn journal_value(lab: &Lab, slot: &StorageSlot) -> String {
     } else {
         lab.header()
     };
-    let text = Journal { header, entries: lab.entries().to_vec() }.to_text();
-    let limit = MAX_JOURNAL_BYTES + upload_allowance([lab.entries()]);
-    if text.len() <= limit { format!("{}\n{text}", slot.number) } else { String::new() }
+    format!("{}\n{}", slot.number, Journal { header, entries: lab.entries().to_vec() }.to_text())
 }
 
 /// The journal in a stored value, if it belongs to this lab.

@@ -1,14 +1,15 @@
 //! Turns the changes of the open run into batches for the store.
 
-use super::{Engine, run::recovery_key};
+use super::{Engine, history::is_user_input};
 use crate::store::{Batch, LabWriter, Meta, StorageSlot, StoreOp};
 use ottla_lab::{Lab, protocol::LabInput};
 
 impl Engine {
     /// Stores the lab at `slot` from now on.
     pub fn start_saving(&mut self, slot: StorageSlot) {
-        if !self.restored {
-            self.recovery_op = Some(StoreOp::Delete { key: recovery_key(&slot.lab) });
+        if slot.next_block == 0 {
+            self.store_values_again();
+            self.recovery.iter_mut().for_each(|recovery| recovery.is_stored = false);
         }
         self.stored_lab().track_disks();
         self.lab_writer = Some(LabWriter::new(slot));
@@ -20,20 +21,31 @@ impl Engine {
         self.lab_writer = None;
     }
 
-    /// The tracker of the lab's stored state, if the lab is stored.
-    pub fn lab_writer(&mut self) -> Option<&mut LabWriter> {
-        self.lab_writer.as_mut()
+    /// How often the user has changed the lab or its code since it was opened.
+    pub fn edits(&self) -> u64 {
+        self.edits
     }
 
-    /// Reports operations that will never be applied, so that the next batch stores everything. `emptied` means that
-    /// earlier writes are lost too.
-    pub fn writes_failed<'a>(&mut self, lost: impl Iterator<Item = &'a StoreOp>, emptied: bool) {
+    /// Whether replacing the lab would lose something that the user did.
+    pub fn has_work(&self) -> bool {
+        let lab = self.newest();
+        let has_input = lab.entries().iter().any(|entry| is_user_input(&entry.input));
+        has_input || lab.starts_from_disks() || self.history.has_branches()
+    }
+
+    /// Reports operations that will never be applied, so that the next batch stores everything.
+    pub fn writes_failed<'a>(&mut self, lost: impl Iterator<Item = &'a StoreOp>) {
         if let Some(lab_writer) = &mut self.lab_writer {
-            lab_writer.start_over(lost, emptied);
-            self.run_writer.start_over();
-            self.history.store_branches_again();
-            self.code.store_again();
+            lab_writer.start_over(lost);
+            self.store_values_again();
         }
+    }
+
+    fn store_values_again(&mut self) {
+        self.run_writer.start_over();
+        self.history.store_branches_again();
+        self.code.store_again();
+        self.history.newest().map_or(&mut self.screen, |newest| &mut newest.screen).store_again();
     }
 
     /// The writes after which a reload finds the run as it is now. `saved_ms` is the wall clock's time.
@@ -64,7 +76,8 @@ impl Engine {
         }
         // The recovery data can be large. It has its own transaction, so that the lab is stored even if there is no
         // room for that data.
-        lists.extend(self.recovery_op.take().map(|op| vec![op]));
+        lists
+            .extend(self.recovery.as_mut().and_then(|recovery| recovery.take_op(lab_writer.slot())).map(|op| vec![op]));
         lists.retain(|list| !list.is_empty());
         (!lists.is_empty()).then(|| Batch { number: lab_writer.slot().number, lists })
     }

@@ -1,7 +1,7 @@
 //! The saved screen of a lab: the last lines of its terminals and the partition leaders. It is bounded and has its own
 //! stored format. An unreadable value is treated as absent.
 
-use crate::store::{StorageSlot, StoreOp};
+use crate::store::{StorageSlot, StoreOp, keys};
 use ottla_lab::protocol::{CommandMark, LabView, Severity, TerminalChunk, TerminalStream};
 use ottla_view::messages::{TerminalUpdate, WorkerUpdate};
 use serde::{Deserialize, Serialize};
@@ -64,11 +64,6 @@ enum Stream {
     Out,
     Error,
     Typed,
-}
-
-/// The key of the value that holds a lab's screen.
-pub fn screen_key(lab: &str) -> String {
-    format!("screen:{lab}")
 }
 
 impl Screen {
@@ -144,6 +139,11 @@ impl Screen {
         self.moved = moved;
     }
 
+    /// Makes the next batch store the screen, even if it is unchanged.
+    pub(super) fn store_again(&mut self) {
+        (self.changed, self.written_ms) = (true, i64::MIN);
+    }
+
     /// Lets the next write happen without waiting for the write interval.
     pub(super) fn skip_write_interval(&mut self) {
         self.written_ms = i64::MIN;
@@ -157,7 +157,7 @@ impl Screen {
         (self.changed, self.written_ms) = (false, now_ms);
         (self.version, self.lab) = (VERSION, slot.number);
         let value = serde_json::to_string(self).ok()?;
-        Some(StoreOp::Put { key: screen_key(&slot.lab), value })
+        Some(StoreOp::Put { key: keys::screen(&slot.lab), value })
     }
 
     /// The text as terminal chunks.

@@ -98,7 +98,7 @@ impl Engine {
         match &mut self.lab_writer {
             Some(lab_writer) => {
                 self.lab.track_disks();
-                lab_writer.start_over(std::iter::empty(), false);
+                lab_writer.start_over(std::iter::empty());
             }
             None => self.lab.stop_tracking_disks(),
         }

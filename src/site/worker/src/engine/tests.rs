@@ -71,7 +71,7 @@ fn records_survive_a_reload_of_the_page() {
     let reopened = Lab::replay(&journal).unwrap();
     assert!(!reopened.has_diverged() && reopened.state_hash() == engine.lab().state_hash());
     let updates = engine.handle_request(&HistoryRequest::Share { says: String::new(), with_lesson: false }.into());
-    assert!(matches!(updates.as_slice(), [Update::History(HistoryUpdate::Link(Ok(_)))]), "{updates:?}");
+    assert!(matches!(updates.as_slice(), [Update::History(HistoryUpdate::Link { link: Ok(_), .. })]), "{updates:?}");
 }
 
 #[test]

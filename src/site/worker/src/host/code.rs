@@ -28,7 +28,7 @@ pub(super) fn handle(shared: &Shared, request: &WorkerRequest) {
     let updates = engine.respond(request);
     handover::request_applied();
     if engine.has_unstored_code() {
-        host.save_queue.save_soon();
+        host.storage.save_soon();
     }
     if engine.is_testing() && !std::mem::replace(&mut host.is_test_scheduled, true) {
         spawn_local(run_test(shared.clone(), needs_python));

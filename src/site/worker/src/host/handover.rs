@@ -10,8 +10,9 @@
 use super::{
     Shared, opening,
     opening::OpenRequest,
-    recorded::{self, RecordedRun},
+    temporary::{self, TemporaryRun},
 };
+use crate::store::Claim;
 use gloo_timers::future::TimeoutFuture;
 use ottla_view::{
     envelope::{decode, encode},
@@ -41,8 +42,6 @@ extern "C" {
 pub(super) struct Handover {
     /// The number of requests that this worker has started on. The window sends the later ones again.
     received: u32,
-    /// The storage's writer token. A new claim could take the storage from a tab that has claimed it meanwhile.
-    writer: Option<u64>,
     /// The lab that is open or being opened.
     lab: Option<OpenRequest>,
     /// `None` while that lab is being opened.
@@ -53,7 +52,7 @@ pub(super) struct Handover {
     /// Whether the window has the journal update that precedes `current`.
     is_current_announced: bool,
     /// The link or journal that is being opened.
-    wanted_run: Option<RecordedRun>,
+    wanted_run: Option<TemporaryRun>,
     /// The numbers of the latest `AwaitApplied` and `AwaitSaved`. Acknowledging one twice does no harm.
     awaited: [Option<u32>; 2],
 }
@@ -61,10 +60,13 @@ pub(super) struct Handover {
 /// The initial conditions of a new lab, needed to recreate it.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Opened {
-    /// Whether it has a slot in the storage. If not, the lab that is stored there is another one.
-    pub is_saved: bool,
+    /// Where it is stored. A new claim could take that lab from a tab that has opened it meanwhile.
+    pub claim: Option<Claim>,
+    /// Why it replaces the lab that its lesson opens, until it has done so.
+    pub replaces: Option<String>,
     /// The stored source files that it began with.
     pub code: Option<String>,
+    pub code_generation: u32,
     pub waited_us: u64,
 }
 
@@ -76,7 +78,7 @@ pub(super) enum Call {
     Advance(u64),
     Sync,
     WriteDrafts,
-    OpenRun(RecordedRun),
+    OpenRun(TemporaryRun),
 }
 
 thread_local! {
@@ -155,26 +157,23 @@ pub(super) fn lab_opened(opened: Opened) {
     edit(|record| record.opened = Some(opened));
 }
 
-pub(super) fn run_wanted(run: Option<&RecordedRun>) {
+pub(super) fn run_wanted(run: Option<&TemporaryRun>) {
     edit(|record| (record.wanted_run, record.current) = (run.cloned(), None));
 }
 
-pub(super) fn storage_claimed(writer: u64) {
-    edit(|record| record.writer = Some(writer));
-}
-
-pub(super) fn storage_released() {
+pub(super) fn lab_claimed(claim: &Claim) {
     edit(|record| {
-        record.writer = None;
-        record.lab.iter_mut().for_each(|lab| lab.owns_storage = false);
+        if let Some(opened) = &mut record.opened {
+            opened.replaces.take_if(|_| !claim.is_archived);
+            opened.claim = Some(claim.clone());
+        }
     });
 }
 
 impl Handover {
     /// Brings a new host to where the previous one stopped, and finishes what that one had begun.
     pub(super) async fn resume(self, shared: &Shared) {
-        shared.borrow_mut().save_queue.adopt_writer(self.writer);
-        let mut engine = match (self.lab, self.opened) {
+        let mut run = match (self.lab, self.opened) {
             (Some(lab), Some(opened)) => opening::repeat(shared, lab, opened).await,
             (lab, _) => {
                 lab.into_iter().for_each(|lab| opening::open(shared, lab));
@@ -182,8 +181,14 @@ impl Handover {
             }
         };
         for call in self.calls {
-            match (call, &mut engine) {
-                (Call::OpenRun(run), _) => engine = run.repeat().await,
+            match (call, run.as_mut().map(|(engine, _)| engine)) {
+                (Call::OpenRun(temporary), _) => {
+                    // The lab that was left may have unsaved work.
+                    shared.borrow_mut().adopt(run.take());
+                    shared.borrow_mut().leave_lab();
+                    shared.borrow_mut().locks.release_lab();
+                    run = temporary.repeat().await;
+                }
                 (Call::Request(json), Some(engine)) => {
                     let request = parse(&json);
                     engine.announce(&request);
@@ -195,13 +200,11 @@ impl Handover {
                 (_, None) => {}
             }
         }
-        if engine.is_some() {
-            shared.borrow_mut().engine = engine;
-        }
+        shared.borrow_mut().adopt(run);
         let [applied, saved] = self.awaited;
         shared.borrow_mut().awaited_id = applied;
-        saved.into_iter().for_each(|id| shared.borrow_mut().save_queue.await_save(id));
-        self.wanted_run.into_iter().for_each(|run| recorded::open(shared, run));
+        shared.borrow_mut().storage.awaited_id = saved;
+        self.wanted_run.into_iter().for_each(|run| temporary::open(shared, run));
         if let Some(json) = self.current {
             super::dispatch(shared, parse(&json), self.is_current_announced);
         }

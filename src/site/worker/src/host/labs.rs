@@ -2,17 +2,19 @@
 //! crashes the engine can still be downloaded and deleted.
 
 use super::{
-    Shared,
-    opening::{self, OpenRequest, make_current},
-    saving::{flush, store, writer},
+    Shared, locks, lookup,
+    opening::{OpenRequest, Previous, navigate_and_open},
+    saving::{self, store},
 };
 use crate::{
-    engine::{RunValues, code_key},
     messages::msg,
     store::{
-        LabAssembler, LabKey, StoreError, StoreOp, Summary, current,
+        LabAssembler, LabKey, Store, StoreError, Summary,
+        changes::{self, lab_of},
+        current,
         file::{self, Piece, Reader},
     },
+    tab_lock::LockMode,
 };
 use js_sys::{Array, Uint8Array};
 use ottla_view::messages::{LabsRequest, Notice, SavedLab, SessionUpdate};
@@ -24,43 +26,68 @@ use web_sys::{Blob, File};
 const SLICE_BYTES: f64 = 4_194_304.0;
 
 /// Handles a request from the window, then sends the list of saved labs.
-pub(super) fn handle(host: &Shared, request: LabsRequest) {
-    flush(host);
-    let shared = host.clone();
+pub(super) fn handle(shared: &Shared, request: LabsRequest) {
+    saving::flush(shared);
+    let (shared, turn) = (shared.clone(), saving::turn(shared));
     spawn_local(async move {
-        let done = match &request {
-            LabsRequest::List => Ok(()),
-            LabsRequest::Download { key } => download(&shared, key).await,
-            LabsRequest::Delete { key } => delete(&shared, key).await,
-            LabsRequest::TryAgain { key } => reopen_archived(&shared, key).await,
-        };
-        let listed = match done {
-            Ok(()) => list(&shared).await,
-            Err(error) => Err(error),
-        };
-        let host = shared.borrow();
-        match listed {
-            Ok(labs) => host.port.post(&SessionUpdate::Labs(labs).into()),
-            Err(error) => host.notice(Notice::MemoryOnly(error.to_string())),
+        let _turn = turn.await;
+        match respond(&shared, &request).await {
+            Ok(labs) => shared.borrow().port.post(&SessionUpdate::Labs(labs).into()),
+            Err(error) => {
+                shared.borrow_mut().storage.disconnect();
+                shared.borrow().notice(Notice::LabsUnavailable(error.to_string()));
+            }
         }
     });
 }
 
-async fn list(shared: &Shared) -> Result<Vec<SavedLab>, StoreError> {
-    let labs = store(shared).await?.labs().await?;
-    let running = {
-        let mut host = shared.borrow_mut();
-        host.engine.as_mut().and_then(|engine| engine.lab_writer()).map(|lab_writer| lab_writer.slot().number)
-    };
-    let stored = |(key, text): &(LabKey, String)| {
-        let summary = Summary::parse(text);
-        let lab = if let LabKey::First(lab) = key { lab.clone() } else { summary.lab };
-        let newest = current(&labs, &lab).is_some_and(|(newest, _)| newest == key);
+async fn respond(shared: &Shared, request: &LabsRequest) -> Result<Vec<SavedLab>, StoreError> {
+    let store = store(shared).await?;
+    let labs = store.labs().await?;
+    let find = |key: &str| labs.iter().find(|(other, _)| other.to_text() == key);
+    let mut refused = None;
+    match request {
+        LabsRequest::Download { key } if let Some((key, record)) = find(key) => {
+            download(shared, &store, key, record).await?
+        }
+        LabsRequest::Open { key } if let Some((key, record)) = find(key) => {
+            // An unreadable lab must not cost its lesson the lab that it has.
+            match lookup::read(&store, key, record).await? {
+                Ok(_) => {
+                    let chosen = Some(key.clone());
+                    navigate_and_open(shared, OpenRequest { chosen, ..OpenRequest::named(lab_of(key, record)) });
+                }
+                Err(reason) => shared.borrow().notice(Notice::DamagedFile(reason.to_string())),
+            }
+        }
+        LabsRequest::Delete { key } if let Some((key, record)) = find(key) => {
+            let lab = lab_of(key, record);
+            let is_current = current(&labs, &lab).is_some_and(|(newest, _)| newest == key);
+            refused = (!delete(shared, &store, key, lab, is_current).await?).then_some(key);
+        }
+        // Another tab may have deleted the lab since it was listed.
+        _ => {}
+    }
+    list(shared, &store, refused).await
+}
+
+/// Whether this tab is writing the lab with this key.
+fn is_running(shared: &Shared, key: &LabKey) -> bool {
+    let number = shared.borrow().saver().and_then(|saver| Some(saver.borrow().claim.as_ref()?.number));
+    number.is_some_and(|number| *key == LabKey::Number(number))
+}
+
+async fn list(shared: &Shared, store: &Store, refused: Option<&LabKey>) -> Result<Vec<SavedLab>, StoreError> {
+    let labs = store.labs().await?;
+    let stored = |(key, record): &(LabKey, String)| {
+        let (summary, lab) = (Summary::parse(record), lab_of(key, record));
+        let is_current = current(&labs, &lab).is_some_and(|(newest, _)| newest == key);
         SavedLab {
             key: key.to_text(),
             lab,
-            running: matches!((key, running), (LabKey::Number(number), Some(running)) if *number == running),
-            aside: if newest { None } else { Some(summary.aside.unwrap_or_default()) },
+            running: is_running(shared, key),
+            is_open_elsewhere: refused == Some(key),
+            aside: (!is_current).then(|| summary.aside.unwrap_or_default()),
             saved_ms: summary.saved_ms,
             bytes: summary.bytes,
         }
@@ -68,68 +95,54 @@ async fn list(shared: &Shared) -> Result<Vec<SavedLab>, StoreError> {
     Ok(labs.iter().map(stored).collect())
 }
 
-fn parse_key(key: &str) -> Result<LabKey, StoreError> {
-    LabKey::parse(key).ok_or_else(|| StoreError::Other(msg!(error_no_lab, key)))
-}
-
-async fn delete(shared: &Shared, key: &str) -> Result<(), StoreError> {
-    let (store, writer) = writer(shared).await?;
-    let (key, labs) = (parse_key(key)?, store.labs().await?);
-    // The journal and the other values are stored by lesson, and belong to the lab that the lesson opens.
-    let lab = labs.iter().find(|(other, _)| *other == key).map(|(_, text)| Summary::parse(text).lab);
-    let lab = lab.filter(|lab| current(&labs, lab).is_some_and(|(newest, _)| *newest == key));
-    let keys = lab.iter().flat_map(|lab| RunValues::keys(lab).into_iter().chain([code_key(lab)]));
-    let values = keys.map(|key| StoreOp::Delete { key });
-    let ops: Vec<StoreOp> = values.chain([StoreOp::DropLab(key)]).collect();
-    store.commit(writer, 0, &ops).await
-}
-
-async fn reopen_archived(shared: &Shared, key: &str) -> Result<(), StoreError> {
-    if let Some(open_request) = make_current(shared, &parse_key(key)?).await? {
-        navigate_and_open(shared, open_request);
+/// Deletes a lab, and starts a new one if it is the running one. Returns `false` if another tab may have it open.
+async fn delete(
+    shared: &Shared,
+    store: &Store,
+    key: &LabKey,
+    lab: String,
+    is_current: bool,
+) -> Result<bool, StoreError> {
+    let needs_lock = is_current && !shared.borrow().locks.has_lab(&lab);
+    let lock = if needs_lock { locks::request_lab(&lab, LockMode::Exclusive).await } else { None };
+    if needs_lock && lock.is_none() || !locks::lock_storage(shared).await {
+        return Ok(false);
     }
-    Ok(())
+    store.change(None, |labs, _| (changes::delete(labs, key), ())).await?;
+    let was_running = is_running(shared, key);
+    if was_running {
+        navigate_and_open(shared, OpenRequest::named(lab.clone()));
+    }
+    if was_running || is_current {
+        shared.borrow_mut().storage.forget(&lab);
+    }
+    saving::retry_now(shared);
+    Ok(true)
 }
 
-/// Opens a lab that may belong to a lesson other than the one the window shows.
-fn navigate_and_open(shared: &Shared, open_request: OpenRequest) {
-    shared.borrow().port.post(&SessionUpdate::GoesTo { lesson: open_request.lesson.clone() }.into());
-    opening::open(shared, open_request);
-}
-
-/// Builds a lab file from the stored pieces as they are, even if they are damaged.
-async fn download(shared: &Shared, key: &str) -> Result<(), StoreError> {
-    let (store, key) = (store(shared).await?, parse_key(key)?);
-    let labs = store.labs().await?;
-    let Some((_, text)) = labs.iter().find(|(other, _)| *other == key) else { return Ok(()) };
-    let parts = Array::new();
-    let add = |piece: Piece, data: &JsValue, len: usize| {
-        parts.push(&Uint8Array::from(file::head(piece, len).as_slice()));
+/// Offers a lab as a file. A damaged one is offered as its stored pieces.
+async fn download(shared: &Shared, store: &Store, key: &LabKey, record: &str) -> Result<(), StoreError> {
+    let (parts, lab) = (Array::of1(&Uint8Array::from(file::begin().as_slice())), lab_of(key, record));
+    let add = |piece: Piece, data: &Uint8Array| {
+        parts.push(&Uint8Array::from(file::head(piece, data.length() as usize).as_slice()));
         parts.push(data);
     };
-    parts.push(&Uint8Array::from(file::begin().as_slice()));
-    let bytes = |data: &[u8]| JsValue::from(Uint8Array::from(data));
-    let name = match &key {
-        LabKey::Number(number) => {
-            add(Piece::Record, &bytes(text.as_bytes()), text.len());
-            store.chunks(*number, |chunk| add(Piece::Chunk, &chunk, chunk.length() as usize)).await?;
-            let wanted = LabAssembler::new(text).map_or((0, u64::MAX >> 12), |assembler| assembler.blocks());
-            for block in store.blocks(*number, wanted).await? {
-                add(Piece::Block, &block, block.length() as usize);
-            }
-            Summary::parse(text).lab
-        }
-        LabKey::First(lab) => {
-            let files = store.format_1_files(lab).await?;
-            for (piece, data) in file::from_format_1(lab, text, &files) {
-                add(piece, &bytes(&data), data.len());
-            }
-            lab.clone()
-        }
+    let add_all = |pieces: Vec<(Piece, bytes::Bytes)>| {
+        pieces.iter().for_each(|(piece, data)| add(*piece, &Uint8Array::from(data.as_ref())))
     };
-    add(Piece::End, &bytes(&[]), 0);
+    match (lookup::read(store, key, record).await?, key) {
+        (Ok((stored, _)), _) => add_all(file::from_stored(&lab, Summary::parse(record).saved_ms, &stored)),
+        (Err(_), LabKey::First(_)) => add_all(file::from_format_1(&lab, record, &store.format_1_files(&lab).await?)),
+        (Err(_), LabKey::Number(number)) => {
+            add(Piece::Record, &Uint8Array::from(record.as_bytes()));
+            store.chunks(*number, |chunk| add(Piece::Chunk, &chunk)).await?;
+            let wanted = LabAssembler::new(record).map_or((0, u64::MAX >> 12), |assembler| assembler.blocks());
+            store.blocks(*number, wanted).await?.iter().for_each(|block| add(Piece::Block, block));
+        }
+    }
+    add(Piece::End, &Uint8Array::new_with_length(0));
     let blob = Blob::new_with_u8_array_sequence(&parts).map_err(|_| StoreError::Quota)?;
-    shared.borrow().port.post_file(&format!("ottla-{name}.lab"), &blob);
+    shared.borrow().port.post_file(&format!("ottla-{lab}.lab"), &blob);
     Ok(())
 }
 
@@ -139,14 +152,8 @@ pub(super) fn open_file(host: &Shared, file: File) {
     spawn_local(async move {
         match read_file(&file).await {
             Ok((lab, stored)) => {
-                // If this worker has never opened a lab, assume that no other tab owns the storage.
-                let owns_storage =
-                    shared.borrow().open_request.as_ref().is_none_or(|open_request| open_request.owns_storage);
-                let lesson = (lab != "sandbox").then_some(lab);
-                navigate_and_open(
-                    &shared,
-                    OpenRequest { imported: Some(stored), ..OpenRequest::new(lesson, owns_storage) },
-                );
+                let previous = Previous::Archive(msg!(archived_by_file).to_owned());
+                navigate_and_open(&shared, OpenRequest { imported: Some(stored), previous, ..OpenRequest::named(lab) });
             }
             Err(reason) => shared.borrow().notice(Notice::DamagedFile(reason)),
         }

@@ -1,29 +1,37 @@
 //! Hosts the engine in the worker: the tick timer, the window's messages and the browser's storage.
-//!
-//! The engine's batches are written in order, one transaction at a time. Virtual time pauses if the storage falls
-//! behind.
 
 mod code;
 mod handover;
 mod labs;
 mod lessons;
+mod locks;
+mod lookup;
 mod opening;
 pub mod python;
-mod recorded;
 mod rehearsal;
 mod replay;
+mod restart;
+mod saver;
 mod saving;
+mod temporary;
 
-use self::{handover::Call, opening::OpenRequest, recorded::RecordedRun, saving::SaveQueue};
+use self::{
+    handover::Call,
+    opening::{OpenRequest, Previous},
+    restart::{Restart, restart},
+    saver::Saver,
+    temporary::TemporaryRun,
+};
 use crate::{
     engine::{Engine, reference},
     messages::msg,
     port::{self, Port},
 };
 use gloo_timers::callback::Interval;
+use ottla_lab::{LabConfig, LabJournal};
 use ottla_view::messages::{
-    ClockRequest, FilesUpdate, InspectRequest, InspectUpdate, LessonRequest, Notice, ResumeRequest, SessionRequest,
-    SessionUpdate, WorkerRequest, WorkerUpdate,
+    ClockRequest, ClusterSpec, FilesUpdate, InspectRequest, InspectUpdate, LessonRequest, Notice, ResumeRequest,
+    SessionRequest, SessionUpdate, WorkerRequest, WorkerUpdate,
 };
 use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen::{JsCast, UnwrapThrowExt};
@@ -35,13 +43,30 @@ const TICK_MS: u32 = 33;
 /// The size of a wasm memory page.
 const PAGE_BYTES: usize = 64 << 10;
 
+/// What the engine runs.
+#[derive(Default)]
+enum Subject {
+    /// No lab is open.
+    #[default]
+    None,
+    /// The user's lab of a lesson, or the sandbox.
+    Own {
+        lesson: Option<String>,
+        saver: Rc<RefCell<Saver>>,
+    },
+    Temporary(TemporaryRun),
+}
+
 struct Host {
     port: Port<WorkerUpdate>,
     engine: Option<Engine>,
-    save_queue: SaveQueue,
-    opening: bool,
-    /// The request for the lab that is open or being opened.
-    open_request: Option<OpenRequest>,
+    subject: Subject,
+    storage: saving::Storage,
+    locks: locks::Locks,
+    /// The lab that is being opened.
+    opening: Option<OpenRequest>,
+    /// The input that arrived while a lab was being opened that the page had not asked for.
+    held_inputs: Option<Vec<WorkerRequest>>,
     /// A request that arrived while another lab was being opened. Only the latest is retained.
     next: Option<OpenRequest>,
     last_tick_ms: f64,
@@ -55,6 +80,8 @@ struct Host {
     default_variant: Option<u64>,
     /// How often a lab or a recorded run has been requested. A link that waits for Python is dropped when this changes.
     open_count: u32,
+    /// How often a lab has opened that the page did not ask for.
+    code_generation: u32,
     /// Whether a task is running the time slices of Test under faults.
     is_test_scheduled: bool,
     /// The number of the [`SessionRequest::AwaitApplied`] that waits for a lab to open.
@@ -70,17 +97,24 @@ impl Host {
     }
 
     fn acknowledge_applied(&mut self) {
-        if let Some(id) = self.awaited_id.take_if(|_| !self.opening) {
+        if let Some(id) = self.awaited_id.take_if(|_| self.opening.is_none()) {
             self.port.post(&SessionUpdate::Applied { id }.into());
         }
     }
 
     fn rehearse(&mut self) {
-        let Some(engine) = self.engine.as_mut().filter(|_| !self.opening) else { return };
+        let Some(engine) = self.engine.as_mut().filter(|_| self.opening.is_none()) else { return };
         let updates = self.rehearsals.tick(engine);
         if !updates.is_empty() {
             self.post_all(&updates);
-            self.save_queue.save_soon();
+            self.storage.save_soon();
+        }
+    }
+
+    /// Continues the run of the previous worker, if there is one.
+    fn adopt(&mut self, run: Option<(Engine, Subject)>) {
+        if let Some((engine, subject)) = run {
+            (self.engine, self.subject) = (Some(engine), subject);
         }
     }
 
@@ -95,9 +129,11 @@ pub fn start() {
     let host = Rc::new(RefCell::new(Host {
         port: Port::new(),
         engine: None,
-        save_queue: SaveQueue::default(),
-        opening: false,
-        open_request: None,
+        subject: Subject::None,
+        storage: Default::default(),
+        locks: Default::default(),
+        opening: None,
+        held_inputs: None,
         next: None,
         last_tick_ms: 0.0,
         requested_ms: 0.0,
@@ -105,6 +141,7 @@ pub fn start() {
         skips_replay: false,
         default_variant: None,
         open_count: 0,
+        code_generation: 0,
         is_test_scheduled: false,
         awaited_id: None,
         rehearsals: Default::default(),
@@ -142,6 +179,9 @@ fn now_ms() -> f64 {
 
 /// Handles a request. `is_announced` means that the previous worker has sent the updates that precede it.
 fn dispatch(host: &Shared, message: WorkerRequest, is_announced: bool) {
+    if let (WorkerRequest::Input(_), Some(held)) = (&message, &mut host.borrow_mut().held_inputs) {
+        return held.push(message);
+    }
     match message {
         WorkerRequest::Session(request) => handle_session(host, request),
         WorkerRequest::Resume(ResumeRequest::SkipReplay) => host.borrow_mut().skips_replay = true,
@@ -150,10 +190,10 @@ fn dispatch(host: &Shared, message: WorkerRequest, is_announced: bool) {
         }
         WorkerRequest::Code(_) | WorkerRequest::Challenge(_) => code::handle(host, &message),
         WorkerRequest::Lesson(LessonRequest::TryAgain) if is_step_start_lost(host, None) => {
-            handle_session(host, SessionRequest::Reset)
+            restart(host, Restart::LostStep)
         }
         WorkerRequest::Lesson(LessonRequest::GoBackTo { step }) if is_step_start_lost(host, Some(step)) => {
-            handle_session(host, SessionRequest::Reset)
+            restart(host, Restart::LostStep)
         }
         // The console polls, so its queries must not trigger a save as other requests do.
         WorkerRequest::Inspect(InspectRequest::Console { id, .. }) => {
@@ -161,6 +201,10 @@ fn dispatch(host: &Shared, message: WorkerRequest, is_announced: bool) {
             let updates = host.engine.as_mut().map(|engine| engine.respond(&message));
             handover::request_applied();
             host.post_all(&updates.unwrap_or_else(|| vec![InspectUpdate::Console { id, response: None }.into()]));
+        }
+        WorkerRequest::Inspect(InspectRequest::ListJournalContents(text)) => {
+            let contents = LabJournal::parse(&text).ok().and_then(|journal| ottla_lab::journal_contents(&journal));
+            host.borrow().post_all(&Vec::from_iter(contents.map(|it| InspectUpdate::RunContents(it).into())));
         }
         // The page repeats this query while it shows a problem, so it must not trigger a save either.
         WorkerRequest::Why(_) => {
@@ -186,7 +230,7 @@ fn dispatch(host: &Shared, message: WorkerRequest, is_announced: bool) {
             let messages = borrowed.engine.as_mut().map(|engine| engine.respond(&other)).unwrap_or_default();
             handover::request_applied();
             borrowed.post_all(&messages);
-            borrowed.save_queue.save_soon();
+            borrowed.storage.save_soon();
             drop(borrowed);
             if is_pausing {
                 saving::flush(host);
@@ -202,71 +246,47 @@ fn handle_session(host: &Shared, request: SessionRequest) {
     }
     match request {
         SessionRequest::Panic => panic!("asked to"),
-        SessionRequest::Open { lesson, owns_storage, afresh } => {
+        SessionRequest::Open { lesson } => {
             let variant = host.borrow_mut().default_variant.take();
-            opening::open(host, OpenRequest { afresh, variant, ..OpenRequest::new(lesson, owns_storage) });
+            opening::open(host, OpenRequest { variant, ..OpenRequest::new(lesson) });
         }
-        SessionRequest::OpenLesson { lesson } => {
-            let owns = host.borrow().open_request.as_ref().is_some_and(|open_request| open_request.owns_storage);
-            let variant = host.borrow_mut().default_variant.take();
-            opening::open(host, OpenRequest { variant, ..OpenRequest::new(lesson, owns) });
+        SessionRequest::OpenReset { lesson } => {
+            opening::open(host, OpenRequest { previous: Previous::Reset, ..OpenRequest::new(lesson) });
         }
-        SessionRequest::Reset => restart(host, None),
-        SessionRequest::OpenVariant(variant) => restart(host, Some(variant.into())),
-        SessionRequest::Make(spec) => match ottla_lab::config_from_spec(&spec) {
-            Ok(sandbox) => {
-                let owns = host.borrow().open_request.as_ref().is_some_and(|open_request| open_request.owns_storage);
-                opening::open(host, OpenRequest { afresh: true, sandbox, ..OpenRequest::new(None, owns) });
-            }
-            Err(error) => host.borrow().port.post(&SessionUpdate::ClusterChecked(error.problems).into()),
-        },
+        SessionRequest::Reset => restart(host, Restart::Reset(None)),
+        SessionRequest::ResetTo(spec) => with_config(host, &spec, |config| Restart::Reset(Some(config))),
+        SessionRequest::OpenVariant(variant) => restart(host, Restart::Variant(variant.into())),
+        SessionRequest::Make(spec) => with_config(host, &spec, Restart::Cluster),
         SessionRequest::CheckCluster(spec) => {
             let problems = ottla_lab::check_spec(&spec).err().map(|error| error.problems).unwrap_or_default();
             host.borrow().port.post(&SessionUpdate::ClusterChecked(problems).into());
         }
         SessionRequest::DownloadFile(path) => download(&host.borrow(), path),
         SessionRequest::AfterCrash => host.borrow_mut().after_crash = true,
-        SessionRequest::Release => saving::release(host),
+        SessionRequest::TakeOver => saving::take_over(host),
         SessionRequest::Labs(request) => labs::handle(host, request),
         SessionRequest::Manual(name) => {
             host.borrow().port.post(&SessionUpdate::Manual(reference::page(&name).map(Box::new)).into());
         }
-        SessionRequest::OpenRun(text) => recorded::open(host, RecordedRun::Journal(text)),
-        SessionRequest::OpenLink(text) => recorded::open(host, RecordedRun::Link(text)),
+        SessionRequest::OpenRun(text) => temporary::open(host, TemporaryRun::Journal(text)),
+        SessionRequest::OpenLink(text) => temporary::open(host, TemporaryRun::Link(text)),
+        SessionRequest::OpenTemporary => temporary::open(host, TemporaryRun::Cluster(LabConfig::default())),
         SessionRequest::Export => export(&host.borrow()),
         SessionRequest::AwaitApplied { id } => {
             let mut host = host.borrow_mut();
             host.awaited_id = Some(id);
             host.acknowledge_applied();
         }
-        SessionRequest::AwaitSaved { id } => host.borrow_mut().save_queue.await_save(id),
+        SessionRequest::AwaitSaved { id } => host.borrow_mut().storage.awaited_id = Some(id),
     }
 }
 
-/// Replaces the lab with a new one. A sandbox keeps its configuration, and a challenge its variant unless another is given.
-fn restart(shared: &Shared, variant: Option<u64>) {
-    // An outdated lab is archived, so its disk needs the editor's text. A saved lab opens only after the lazy chunk has
-    // arrived, so this call need not be recorded for a handover.
-    shared.borrow_mut().engine.iter_mut().filter(|engine| engine.is_outdated()).for_each(Engine::write_drafts);
-    // Restart the lab that was requested last, even if another one is still opening.
-    let latest = shared.borrow().next.clone().or_else(|| shared.borrow().open_request.clone()).unwrap_or_default();
-    let mut request = OpenRequest { afresh: true, imported: None, keeps_previous: variant.is_some(), ..latest };
-    if let Some(engine) = &mut shared.borrow_mut().engine {
-        request.sandbox = engine.lab().config().clone();
-        request.variant = engine.variant();
-        // The other variant replaces the editor's files, so the archived lab needs them on its disk.
-        if variant.is_some() {
-            engine.write_edits();
-        }
-        request.keeps_previous &= engine.has_unfinished_work();
-        // A recovery ended this incident, so carry the learner's files over. Archive the old lab too, for files that
-        // are too large to copy.
-        if variant.is_none() && engine.is_interrupted_incident() && !engine.is_outdated() {
-            engine.write_drafts();
-            (request.previous_files, request.keeps_previous) = (engine.own_files(), true);
-        }
+/// Restarts the lab with another cluster, or reports why that cannot be created.
+fn with_config(host: &Shared, spec: &ClusterSpec, cause: fn(LabConfig) -> Restart) {
+    match ottla_lab::config_from_spec(spec) {
+        Ok(config) => restart(host, cause(config)),
+        Err(error) => host.borrow().port.post(&SessionUpdate::ClusterChecked(error.problems).into()),
     }
-    opening::open(shared, OpenRequest { variant: variant.or(request.variant), ..request });
 }
 
 fn is_step_start_lost(host: &Shared, step: Option<u32>) -> bool {
@@ -310,13 +330,14 @@ fn tick(shared: &Shared) {
     let now = now_ms();
     let elapsed_us = ((now - host.last_tick_ms).max(0.0) * 1000.0) as u64;
     host.last_tick_ms = now;
-    let elapsed_us = if host.save_queue.is_behind() { 0 } else { elapsed_us };
+    let elapsed_us = if host.is_storage_behind() { 0 } else { elapsed_us };
     let Some(engine) = &mut host.engine else { return };
     let messages = advance(engine, elapsed_us);
     engine.report_memory(core::arch::wasm32::memory_size::<0>() * PAGE_BYTES);
     handover::record_call(Call::Advance(elapsed_us));
     host.post_all(&messages);
     host.rehearse();
+    host.report_save_state();
     drop(host);
     saving::save_if_due(shared, now);
 }

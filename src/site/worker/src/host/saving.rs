@@ -1,294 +1,252 @@
-//! Writes the engine's batches to the browser's storage and handles failures.
+//! Decides when labs are saved, and tells the page whether they are.
 //!
-//! Transactions are written in order, and a failed one is retried before any other. If writes are abandoned, the next
-//! batch stores the full state, so there is never a gap. Transient errors are retried, and reported only if they last
-//! for [`GRACE_PERIOD_MS`].
+//! Whatever reads or writes labs does so in its [`turn`], so no two such tasks interleave.
 
 use super::{
-    Host, Shared,
+    Host, Shared, Subject,
     handover::{self, Call},
-    now_ms,
+    locks, now_ms, opening,
+    saver::{self, Saver},
 };
-use crate::store::{Batch, Store, StoreError, StoreOp};
-use gloo_timers::future::TimeoutFuture;
-use ottla_view::messages::{Notice, SessionUpdate};
-use std::{collections::VecDeque, rc::Rc};
+use crate::{
+    store::{Store, StoreError, Turns, current},
+    tab_lock::LockMode,
+};
+use ottla_view::messages::{SaveState, SessionUpdate};
+use std::{cell::RefCell, rc::Rc};
 use wasm_bindgen_futures::spawn_local;
 
 /// The real time between two batches, in milliseconds.
 const SAVE_INTERVAL_MS: f64 = 300.0;
-/// The size of the write backlog, in bytes, above which virtual time pauses.
-const MAX_WAITING_BYTES: usize = 48 << 20;
-/// How long a storage failure may last before it is reported, in milliseconds.
-const GRACE_PERIOD_MS: f64 = 8_000.0;
-/// The initial and maximum retry backoff, in milliseconds.
-const RETRY_MS: (u32, u32) = (100, 10_000);
-/// The retry delay after a quota error, in milliseconds.
-const RETRY_FULL_MS: f64 = 30_000.0;
+/// The real time between two requests for a lock that another tab has, in milliseconds.
+const LOCK_INTERVAL_MS: f64 = 1_000.0;
+/// The size of a batch, in bytes, above which virtual time pauses until it is written.
+const MAX_WRITING_BYTES: usize = 48 << 20;
 
-/// The storage connection and its write queue.
+type SharedSaver = Rc<RefCell<Saver>>;
+
+/// The connection to the storage, and the schedule of saves.
 #[derive(Default)]
-pub(super) struct SaveQueue {
-    /// `None` while closed. It is reopened on the next write if `writer` is set.
+pub(super) struct Storage {
     store: Option<Rc<Store>>,
-    /// The token that allows this worker to write, or `None` if nothing is saved.
-    writer: Option<u64>,
-    waiting: VecDeque<(u32, Vec<StoreOp>)>,
-    writing: bool,
-    last_save_ms: f64,
-    failure: Option<StorageFailure>,
-    awaited: Option<AwaitedSave>,
+    turns: Turns,
+    /// Labs that the page has left. One that has unsaved work stays here until it can be saved.
+    left: Vec<SharedSaver>,
+    is_saving: bool,
+    save_at_ms: f64,
+    lock_at_ms: f64,
+    /// The number of the [`ottla_view::messages::SessionRequest::AwaitSaved`] that waits for a save.
+    pub awaited_id: Option<u32>,
+    /// What the page was last told.
+    pub reported: Option<SaveState>,
+    has_reported_unsaved_work: bool,
 }
 
-/// A save that the window wants acknowledged.
-struct AwaitedSave {
-    id: u32,
-    /// Whether a batch has been queued since the request, and has not been discarded.
-    is_queued: bool,
-}
-
-struct StorageFailure {
-    since_ms: f64,
-    reported: bool,
-    next_wait_ms: u32,
-}
-
-impl SaveQueue {
-    /// Whether the backlog is so large that virtual time should pause.
-    pub(super) fn is_behind(&self) -> bool {
-        self.failure.is_none() && self.waiting_bytes() > MAX_WAITING_BYTES
-    }
-
-    /// Whether a write is in progress and the storage is not failing.
-    pub(super) fn is_writing(&self) -> bool {
-        self.writing && self.failure.is_none()
-    }
-
+impl Storage {
     /// Schedules a save for the next tick, so that a reload right after an input still finds it.
-    pub(super) fn save_soon(&mut self) {
-        if self.failure.is_none() {
-            self.last_save_ms = f64::MIN;
+    pub fn save_soon(&mut self) {
+        self.save_at_ms = 0.0;
+    }
+
+    /// Drops a failed connection, so that the next use opens a new one.
+    pub fn disconnect(&mut self) {
+        self.store = None;
+    }
+
+    /// Discards the unsaved work in a lab that the user has deleted or reset.
+    pub fn forget(&mut self, lab: &str) {
+        self.left.retain(|saver| saver.borrow().lab != lab);
+    }
+}
+
+impl Host {
+    pub(super) fn saver(&self) -> Option<SharedSaver> {
+        match &self.subject {
+            Subject::Own { saver, .. } => Some(saver.clone()),
+            Subject::None | Subject::Temporary(_) => None,
         }
     }
 
-    /// Acknowledges the next regular batch with this number, once it has been committed.
-    pub(super) fn await_save(&mut self, id: u32) {
-        self.awaited = Some(AwaitedSave { id, is_queued: false });
+    /// Whether so much is being written that virtual time should pause.
+    pub(super) fn is_storage_behind(&self) -> bool {
+        self.saver().is_some_and(|saver| saver.borrow().writing_bytes > MAX_WRITING_BYTES)
     }
 
-    /// Adopts the writer token of the worker that this one replaces.
-    pub(super) fn adopt_writer(&mut self, writer: Option<u64>) {
-        self.writer = writer;
+    /// Closes the open lab. If it is the user's own, the next save still stores it.
+    pub(super) fn leave_lab(&mut self) {
+        self.sync_disks();
+        let engine = self.engine.take();
+        if let Subject::Own { saver, .. } = std::mem::take(&mut self.subject) {
+            saver.borrow_mut().left_engine = engine;
+            self.storage.left.push(saver);
+        }
     }
 
-    fn waiting_bytes(&self) -> usize {
-        let bytes = |op: &StoreOp| match op {
-            StoreOp::Chunk { data, .. } => data.len(),
-            StoreOp::Block { data, .. } => data.len(),
-            _ => 0,
+    fn sync_disks(&mut self) {
+        if let (Subject::Own { .. }, Some(engine)) = (&self.subject, &mut self.engine) {
+            engine.sync();
+            handover::record_call(Call::Sync);
+        }
+    }
+
+    /// Whether the open lab is being saved.
+    pub(super) fn save_state(&self) -> Option<SaveState> {
+        let saver = match &self.subject {
+            Subject::None => return None,
+            Subject::Temporary(_) => return Some(SaveState::Temporary),
+            Subject::Own { saver, .. } => saver.borrow(),
         };
-        self.waiting.iter().flat_map(|(_, list)| list).map(bytes).sum()
+        Some(match saver.failure.as_ref().and_then(|failure| failure.state()) {
+            _ if !self.locks.has_storage() => SaveState::OlderTab,
+            Some(failing) => failing,
+            None if self.locks.has_lab(&saver.lab) => SaveState::Saved,
+            None => SaveState::OtherTab,
+        })
     }
+
+    /// Whether closing the page would lose work, in the open lab or in one that was left, because it cannot be saved now.
+    fn has_unsaved_work(&self) -> bool {
+        self.storage.left.iter().chain(&self.saver()).any(|saver| {
+            let saver = saver.borrow();
+            let engine = saver.left_engine.as_ref().or(self.engine.as_ref());
+            (saver.failure.is_some() || !self.locks.has_storage()) && engine.is_some_and(|it| saver.has_own_work(it))
+        })
+    }
+
+    /// Tells the page if [`Host::save_state`] or [`Host::has_unsaved_work`] has changed.
+    pub(super) fn report_save_state(&mut self) {
+        if self.has_unsaved_work() != self.storage.has_reported_unsaved_work {
+            self.storage.has_reported_unsaved_work ^= true;
+            self.port.post(&SessionUpdate::UnsavedWork(self.storage.has_reported_unsaved_work).into());
+        }
+        if let Some(state) = self.save_state().filter(|state| self.storage.reported.as_ref() != Some(state)) {
+            self.port.post(&SessionUpdate::Saving(state.clone()).into());
+            self.storage.reported = Some(state);
+        }
+    }
+}
+
+/// Waits until no other task uses the labs. The turn ends when the result is dropped.
+pub(super) fn turn(shared: &Shared) -> impl Future<Output = impl Sized + use<>> + use<> {
+    shared.borrow().storage.turns.wait()
 }
 
 /// Returns the store, opening it if necessary.
-pub(super) async fn store(host: &Shared) -> Result<Rc<Store>, StoreError> {
-    if let Some(store) = host.borrow().save_queue.store.clone() {
+pub(super) async fn store(shared: &Shared) -> Result<Rc<Store>, StoreError> {
+    if let Some(store) = shared.borrow().storage.store.clone() {
         return Ok(store);
     }
     let store = Rc::new(Store::open().await?);
-    host.borrow_mut().save_queue.store = Some(store.clone());
+    shared.borrow_mut().storage.store = Some(store.clone());
     Ok(store)
-}
-
-/// Returns the store and the writer token, claiming the storage if necessary.
-pub(super) async fn writer(host: &Shared) -> Result<(Rc<Store>, u64), StoreError> {
-    let store = store(host).await?;
-    let known = host.borrow().save_queue.writer;
-    let writer = match known {
-        Some(writer) => writer,
-        None => store.claim().await?,
-    };
-    host.borrow_mut().save_queue.writer = Some(writer);
-    handover::storage_claimed(writer);
-    Ok((store, writer))
-}
-
-/// Drops a failed connection, so that the next use opens a new one.
-pub(super) fn disconnect(host: &Shared) {
-    host.borrow_mut().save_queue.store = None;
-}
-
-/// Releases the storage to another tab. This tab's lab continues in memory.
-pub(super) fn release(shared: &Shared) {
-    handover::storage_released();
-    let mut host = shared.borrow_mut();
-    host.save_queue = SaveQueue { writing: host.save_queue.writing, ..SaveQueue::default() };
-    if let Some(open_request) = &mut host.open_request {
-        open_request.owns_storage = false;
-    }
-    if let Some(engine) = &mut host.engine {
-        engine.stop_saving();
-    }
 }
 
 /// Flushes the page caches to the simulated disks and saves the disks, because the user may close the page.
 pub(super) fn flush(shared: &Shared) {
-    if let Some(engine) = &mut shared.borrow_mut().engine
-        && engine.lab_writer().is_some()
-    {
-        engine.sync();
-        handover::record_call(Call::Sync);
-    }
-    collect(&mut shared.borrow_mut());
-    write(shared);
-}
-
-/// Collects and writes a batch if the interval has elapsed.
-pub(super) fn save_if_due(shared: &Shared, now: f64) {
-    let mut host = shared.borrow_mut();
-    if now - host.save_queue.last_save_ms < SAVE_INTERVAL_MS || host.save_queue.writer.is_none() {
-        return;
-    }
-    host.save_queue.last_save_ms = now;
-    collect(&mut host);
-    // An unchanged lab needs no write.
-    acknowledge_saved(&mut host);
-    drop(host);
-    write(shared);
-}
-
-fn collect(host: &mut Host) {
-    // Do not queue more while the storage is failing. A later batch includes the changes.
-    if host.save_queue.writer.is_none() || host.save_queue.failure.is_some() && !host.save_queue.waiting.is_empty() {
-        return;
-    }
-    if host.save_queue.waiting_bytes() > MAX_WAITING_BYTES {
-        return;
-    }
-    if let (Some(awaited), Some(engine)) = (&mut host.save_queue.awaited, &mut host.engine) {
-        engine.include_screen_in_next_batch();
-        awaited.is_queued = engine.lab_writer().is_some();
-    }
-    let batch = host.engine.as_mut().and_then(|engine| engine.take_batch(js_sys::Date::now() as i64));
-    if let Some(Batch { number, lists }) = batch {
-        let lists = lists.into_iter().filter(|list| !list.is_empty());
-        host.save_queue.waiting.extend(lists.map(|list| (number, list)));
-    }
-}
-
-/// Writes the queued transactions in order.
-fn write(shared: &Shared) {
-    let mut host = shared.borrow_mut();
-    if host.save_queue.writing || host.save_queue.waiting.is_empty() || host.save_queue.writer.is_none() {
-        return;
-    }
-    host.save_queue.writing = true;
-    drop(host);
-    let shared = shared.clone();
+    shared.borrow_mut().sync_disks();
+    let (shared, turn) = (shared.clone(), turn(shared));
     spawn_local(async move {
-        while let Some((number, list)) = next(&shared) {
-            let written = match writer(&shared).await {
-                Ok((store, writer)) => store.commit(writer, number, &list).await,
-                Err(error) => Err(error),
-            };
-            match written {
-                Ok(()) => on_write_succeeded(&shared),
-                Err(error) => on_write_failed(&shared, error, number, list).await,
-            }
-        }
-        let mut host = shared.borrow_mut();
-        host.save_queue.writing = false;
-        acknowledge_saved(&mut host);
+        let _turn = turn.await;
+        save_all(&shared).await;
     });
 }
 
-/// Acknowledges the awaited save if all its transactions have been committed.
-fn acknowledge_saved(host: &mut Host) {
-    let is_drained = !host.save_queue.writing && host.save_queue.waiting.is_empty();
-    if let Some(AwaitedSave { id, .. }) = host.save_queue.awaited.take_if(|awaited| awaited.is_queued && is_drained) {
+/// Starts a save if one is due, after asking for the locks that this tab lacks.
+pub(super) fn save_if_due(shared: &Shared, now: f64) {
+    let storage = &mut shared.borrow_mut().storage;
+    if storage.is_saving || now < storage.save_at_ms {
+        return;
+    }
+    (storage.is_saving, storage.save_at_ms) = (true, now + SAVE_INTERVAL_MS);
+    let asks_for_locks = now >= storage.lock_at_ms;
+    if asks_for_locks {
+        storage.lock_at_ms = now + LOCK_INTERVAL_MS;
+    }
+    let (shared, turn) = (shared.clone(), storage.turns.wait());
+    spawn_local(async move {
+        let _turn = turn.await;
+        if asks_for_locks {
+            take_lock(&shared, LockMode::Exclusive).await;
+        }
+        save_all(&shared).await;
+        shared.borrow_mut().storage.is_saving = false;
+    });
+}
+
+/// Takes the open lab from the tab that has it.
+pub(super) fn take_over(shared: &Shared) {
+    let (shared, turn) = (shared.clone(), turn(shared));
+    spawn_local(async move {
+        let _turn = turn.await;
+        locks::steal_storage(&shared).await;
+        take_lock(&shared, LockMode::Steal).await;
+        save_all(&shared).await;
+    });
+}
+
+/// Takes the open lab's lock if this tab lacks it. If nothing was changed here meanwhile, the stored lab is newer, so it opens.
+async fn take_lock(shared: &Shared, mode: LockMode) {
+    if !shared.borrow().storage.left.is_empty() {
+        locks::lock_storage(shared).await;
+    }
+    let Some(saver) = shared.borrow().saver() else { return };
+    let lab = saver.borrow().lab.clone();
+    // A forgotten tab in the background must not take the lab from one that is being reloaded.
+    let is_hidden = shared.borrow().engine.as_ref().is_some_and(|engine| engine.is_hidden());
+    if is_hidden && !saver::has_own_work(shared, &saver) || shared.borrow().locks.has_lab(&lab) {
+        return;
+    }
+    if !locks::lock_lab(shared, &lab, mode).await {
+        return;
+    }
+    let is_stored = async { Ok::<_, StoreError>(current(&store(shared).await?.labs().await?, &lab).is_some()) };
+    let is_stored = is_stored.await.unwrap_or(false);
+    let is_replaceable = saver.borrow().left_engine.is_none() && !saver::has_own_work(shared, &saver);
+    if is_stored && is_replaceable {
+        opening::reopen_stored(shared);
+    }
+}
+
+/// Saves the labs that were left, and then the open one. Call it during a [`turn`].
+pub(super) async fn save_all(shared: &Shared) {
+    let is_due = |saver: &SharedSaver| saver.borrow().failure.as_ref().is_none_or(|it| now_ms() >= it.retry_at_ms);
+    let left = shared.borrow().storage.left.clone();
+    for saver in left {
+        let is_saved = is_due(&saver) && save_left(shared, &saver).await;
+        if is_saved || !saver::has_own_work(shared, &saver) {
+            shared.borrow_mut().storage.left.retain(|other| !Rc::ptr_eq(other, &saver));
+        }
+    }
+    let Some(saver) = shared.borrow().saver().filter(is_due) else { return };
+    let awaited_id = shared.borrow().storage.awaited_id;
+    if awaited_id.is_some() {
+        shared.borrow_mut().engine.iter_mut().for_each(|engine| engine.include_screen_in_next_batch());
+    }
+    let has_lock = shared.borrow().locks.has_lab(&saver.borrow().lab);
+    let is_saved = saver::save(shared, &saver, has_lock).await && saver.borrow().left_engine.is_none();
+    let mut host = shared.borrow_mut();
+    host.report_save_state();
+    if let Some(id) = host.storage.awaited_id.take_if(|id| is_saved && Some(*id) == awaited_id) {
         host.port.post(&SessionUpdate::Saved { id }.into());
     }
 }
 
-fn next(shared: &Shared) -> Option<(u32, Vec<StoreOp>)> {
-    let mut host = shared.borrow_mut();
-    let save_queue = &mut host.save_queue;
-    save_queue.writer.and_then(|_| save_queue.waiting.pop_front())
+/// Saves a lab that the page has left. If it has work and no tab has its lesson open, it becomes the lab that the lesson opens.
+async fn save_left(shared: &Shared, saver: &SharedSaver) -> bool {
+    let lab = saver.borrow().lab.clone();
+    if shared.borrow().locks.has_lab(&lab) {
+        let is_replaced = shared.borrow().saver().is_some_and(|open| open.borrow().is_current());
+        return saver::save(shared, saver, !is_replaced).await;
+    }
+    let needs_lock = !saver.borrow().is_current() && saver::has_own_work(shared, saver);
+    let lock = if needs_lock { locks::request_lab(&lab, LockMode::Exclusive).await } else { None };
+    saver::save(shared, saver, lock.is_some()).await
 }
 
-fn on_write_succeeded(shared: &Shared) {
-    let mut host = shared.borrow_mut();
-    if host.save_queue.failure.take().is_some_and(|failure| failure.reported) {
-        host.notice(Notice::KeepsAgain);
+/// Makes the next save try again at once, because there may be room now.
+pub(super) fn retry_now(shared: &Shared) {
+    let host = shared.borrow();
+    for saver in host.storage.left.iter().chain(&host.saver()) {
+        saver.borrow_mut().failure.iter_mut().for_each(|failure| failure.retry_at_ms = 0.0);
     }
-}
-
-/// Handles a failed transaction, then waits before the next attempt.
-async fn on_write_failed(shared: &Shared, error: StoreError, number: u32, list: Vec<StoreOp>) {
-    let wait_ms = {
-        let mut host = shared.borrow_mut();
-        if host.save_queue.writer.is_none() {
-            return; // the storage was released during the write
-        }
-        match error {
-            StoreError::Lost => {
-                drop(host);
-                release(shared);
-                shared.borrow().port.post(&SessionUpdate::StorageLost.into());
-                return;
-            }
-            StoreError::Quota => {
-                discard_queue(&mut host, list, false);
-                record_failure(&mut host, Notice::StorageFull, 0.0);
-                host.save_queue.last_save_ms = now_ms() + RETRY_FULL_MS;
-                return;
-            }
-            StoreError::Emptied => {
-                host.save_queue.writer = None;
-                discard_queue(&mut host, list, true);
-                0
-            }
-            error => {
-                host.save_queue.store = None;
-                host.save_queue.waiting.push_front((number, list));
-                record_failure(&mut host, Notice::MemoryOnly(error.to_string()), GRACE_PERIOD_MS)
-            }
-        }
-    };
-    TimeoutFuture::new(wait_ms).await;
-    if shared.borrow().save_queue.writer.is_none() {
-        // The storage was cleared, so its previous owner may claim it again.
-        drop(writer(shared).await);
-    }
-}
-
-/// Discards the queue, so that the next batch stores the full state. `is_cleared` means that the stored chunks are lost too.
-fn discard_queue(host: &mut Host, list: Vec<StoreOp>, is_cleared: bool) {
-    if let Some(awaited) = &mut host.save_queue.awaited {
-        awaited.is_queued = false;
-    }
-    let lists: Vec<_> = std::mem::take(&mut host.save_queue.waiting).into_iter().map(|(_, list)| list).collect();
-    if let Some(engine) = &mut host.engine {
-        engine.writes_failed(std::iter::once(&list).chain(&lists).flatten(), is_cleared);
-    }
-}
-
-/// Records a failure and reports it once it has lasted `grace_ms`. Returns the backoff before the next attempt, in
-/// milliseconds.
-fn record_failure(host: &mut Host, notice: Notice, grace_ms: f64) -> u32 {
-    let now = now_ms();
-    let failure = host.save_queue.failure.get_or_insert(StorageFailure {
-        since_ms: now,
-        reported: false,
-        next_wait_ms: RETRY_MS.0,
-    });
-    let wait_ms = failure.next_wait_ms;
-    failure.next_wait_ms = (wait_ms * 2).min(RETRY_MS.1);
-    let should_report = !failure.reported && now - failure.since_ms >= grace_ms;
-    failure.reported |= should_report;
-    if should_report {
-        host.notice(notice);
-    }
-    wait_ms
 }

@@ -1,11 +1,10 @@
 //! The store in IndexedDB: the database `ottla`, with the labs' records, chunks and blocks, and named values.
 //!
-//! Only the tab that claimed the storage last can write labs, regardless of what other tabs assume. A connection is
-//! closed when it is dropped or when another tab wants to upgrade the database. Format 1 labs are in separate object
-//! stores that are never added to.
+//! A connection is closed when it is dropped or when another tab wants to upgrade the database. Format 1 labs are in separate
+//! object stores that are never added to.
 
 use crate::messages::msg;
-use std::{cell::RefCell, rc::Rc};
+use std::{cell::RefCell, collections::BTreeMap, rc::Rc};
 
 use idb::{Database, DatabaseEvent as _, Factory, KeyRange, ObjectStoreParams, Query, Transaction, TransactionMode};
 use js_sys::{Array, Promise, Uint8Array};
@@ -13,21 +12,21 @@ use wasm_bindgen::{JsCast as _, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 
 use super::{
-    LabKey, StoreError, StoreOp,
+    LabKey, StoreError,
     format_1::{self, Format1File},
-    transaction::{TransactionQueue, store_error},
+    transaction::{self, Turns, store_error},
 };
 
 const VERSION: u32 = 2;
 
 /// Key `lab`: a record's text.
-const LABS: &str = "labs";
+pub(super) const LABS: &str = "labs";
 /// Key `[lab, hash]`: a `Uint8Array`.
-const CHUNKS: &str = "chunks";
+pub(super) const CHUNKS: &str = "chunks";
 /// Key `[lab, number]`: a `Uint8Array`.
-const BLOCKS: &str = "blocks";
+pub(super) const BLOCKS: &str = "blocks";
 /// Key and value are strings.
-const VALUES: &str = "kv";
+pub(super) const VALUES: &str = "kv";
 const STORES: &[&str] = &[LABS, CHUNKS, BLOCKS, VALUES];
 
 /// Format 1. Key `[lab, host, path, index]`: a `Uint8Array`.
@@ -36,23 +35,27 @@ const FORMAT_1_EXTENTS: &str = "extents";
 const FORMAT_1_FILES: &str = "files";
 /// Format 1. Key `[lab, index]`: an input's text.
 const FORMAT_1_JOURNAL: &str = "journal";
-const FORMAT_1_STORES: &[&str] = &[FORMAT_1_EXTENTS, FORMAT_1_FILES, FORMAT_1_JOURNAL];
+pub(super) const FORMAT_1_STORES: &[&str] = &[FORMAT_1_EXTENTS, FORMAT_1_FILES, FORMAT_1_JOURNAL];
 
-/// The key of the value that counts how often the storage was claimed.
-const OWNER: &str = "owner";
 /// The number of chunks per read.
 const CHUNKS_PER_READ: usize = 128;
 
 type Result<T> = std::result::Result<T, StoreError>;
-type IdbResult<T> = std::result::Result<T, idb::Error>;
+pub(super) type IdbResult<T> = std::result::Result<T, idb::Error>;
+
+/// The name of a database or lock of this site. Sites that share an origin have different suffixes, which `www/worker.js` sets.
+pub fn storage_name(name: &str) -> String {
+    let suffix = js_sys::Reflect::get(&js_sys::global(), &"ottlaStorageSuffix".into()).ok();
+    format!("{name}{}", suffix.and_then(|suffix| suffix.as_string()).unwrap_or_default())
+}
 
 /// An open database. Dropping it closes the connection.
 #[derive(Debug)]
 pub struct Store {
     database: Database,
-    queue: TransactionQueue,
+    turns: Turns,
     /// Whether the database has the object stores of format 1.
-    has_format_1: bool,
+    pub(super) has_format_1: bool,
 }
 
 impl Store {
@@ -61,9 +64,7 @@ impl Store {
     /// # Errors
     /// `Unavailable` if the browser provides no storage; `Blocked` while another tab has an older version open.
     pub async fn open() -> Result<Self> {
-        // Sites that share an origin have separate databases; `www/worker.js` sets the suffix.
-        let suffix = js_sys::Reflect::get(&js_sys::global(), &"ottlaStorageSuffix".into()).ok();
-        Self::open_named(&format!("ottla{}", suffix.and_then(|suffix| suffix.as_string()).unwrap_or_default())).await
+        Self::open_named(&storage_name("ottla")).await
     }
 
     /// Opens a database with another name, for tests.
@@ -107,15 +108,22 @@ impl Store {
             }
         });
         let has_format_1 = database.store_names().iter().any(|name| name == FORMAT_1_FILES);
-        Self { database, queue: TransactionQueue::default(), has_format_1 }
+        Self { database, turns: Turns::default(), has_format_1 }
     }
 
-    async fn read<T>(&self, stores: &[&str], work: impl AsyncFnOnce(&Transaction) -> IdbResult<T>) -> Result<T> {
-        self.queue.run(&self.database, stores, TransactionMode::ReadOnly, work).await
+    pub(super) async fn read<T>(
+        &self,
+        stores: &[&str],
+        work: impl AsyncFnOnce(&Transaction) -> IdbResult<T>,
+    ) -> Result<T> {
+        let _turn = self.turns.wait().await;
+        transaction::run(&self.database, stores, TransactionMode::ReadOnly, work).await
     }
 
-    async fn write<T>(&self, stores: &[&str], work: impl AsyncFnOnce(&Transaction) -> IdbResult<T>) -> Result<T> {
-        self.queue.run(&self.database, stores, TransactionMode::ReadWrite, work).await
+    pub(super) async fn write<T>(&self, work: impl AsyncFnOnce(&Transaction) -> IdbResult<T>) -> Result<T> {
+        let stores = [STORES, if self.has_format_1 { FORMAT_1_STORES } else { &[] }].concat();
+        let _turn = self.turns.wait().await;
+        transaction::run(&self.database, &stores, TransactionMode::ReadWrite, work).await
     }
 
     /// Deletes a database and all its contents.
@@ -127,65 +135,12 @@ impl Store {
         factory.delete(name).map_err(store_error)?.await.map_err(store_error)
     }
 
-    /// Claims the storage as its only writer and returns the token for [`Store::commit`]. All earlier tokens become
-    /// invalid.
-    ///
-    /// # Errors
-    /// Returns the browser's error.
-    pub async fn claim(&self) -> Result<u64> {
-        let claim = async |transaction: &Transaction| {
-            let owner = owner(transaction).await?.unwrap_or(0) + 1;
-            transaction.object_store(VALUES)?.put(&owner.to_string().into(), Some(&OWNER.into()))?;
-            Ok(owner)
-        };
-        self.write(&[VALUES], claim).await
-    }
-
-    /// Applies a list of operations to a lab atomically.
-    ///
-    /// # Errors
-    /// `Lost` if another writer has claimed the storage; `Emptied` if the storage was cleared; `Quota` if it is full;
-    /// `Unavailable` if the connection was closed.
-    pub async fn commit(&self, writer: u64, lab: u32, ops: &[StoreOp]) -> Result<()> {
-        if ops.is_empty() {
-            return Ok(());
-        }
-        let drops_format_1 = ops.iter().any(|op| matches!(op, StoreOp::DropLab(LabKey::First(_))));
-        let old_stores = if drops_format_1 && self.has_format_1 { FORMAT_1_STORES } else { &[] };
-        let apply = async |transaction: &Transaction| {
-            let owner = owner(transaction).await?;
-            if owner == Some(writer) {
-                ops.iter().try_for_each(|op| issue_requests(transaction, lab, op, !old_stores.is_empty()))?;
-            }
-            Ok(owner)
-        };
-        match self.write(&[STORES, old_stores].concat(), apply).await? {
-            Some(owner) if owner == writer => Ok(()),
-            Some(_) => Err(StoreError::Lost),
-            None => Err(StoreError::Emptied),
-        }
-    }
-
     /// The key and record text of every saved lab. For format 1, the text is the lab's metadata.
     ///
     /// # Errors
     /// Returns the browser's error.
     pub async fn labs(&self) -> Result<Vec<(LabKey, String)>> {
-        let read = async |transaction: &Transaction| {
-            let format_1_range = KeyRange::bound(&format_1::META.into(), &"lab;".into(), None, Some(true))?;
-            Ok((rows(transaction, LABS, None).await?, rows(transaction, VALUES, Some(format_1_range.into())).await?))
-        };
-        let (records, format_1_records) = self.read(&[LABS, VALUES], read).await?;
-        let text = |value: &JsValue| value.as_string().unwrap_or_default();
-        let numbered = records.iter().filter_map(|(key, value)| {
-            let number = key.as_f64()? as u32;
-            Some((LabKey::Number(number), text(value)))
-        });
-        let named = format_1_records.iter().filter_map(|(key, value)| {
-            let lab = key.as_string()?.strip_prefix(format_1::META)?.to_owned();
-            Some((LabKey::First(lab), text(value)))
-        });
-        Ok(numbered.chain(named).collect())
+        self.read(&[LABS, VALUES], labs).await
     }
 
     /// Calls `each` with every chunk of a lab, loading only a few at a time.
@@ -238,15 +193,20 @@ impl Store {
         join_extents(files, extents)
     }
 
-    /// Reads a named value.
+    /// Reads named values in one transaction, and returns those that exist.
     ///
     /// # Errors
     /// Returns the browser's error.
-    pub async fn value(&self, key: &str) -> Result<Option<String>> {
-        let read =
-            async |transaction: &Transaction| transaction.object_store(VALUES)?.get(Query::Key(key.into()))?.await;
-        let found = self.read(&[VALUES], read).await?;
-        Ok(found.and_then(|value| value.as_string()))
+    pub async fn values(&self, keys: impl IntoIterator<Item = String>) -> Result<BTreeMap<String, String>> {
+        let read = async |transaction: &Transaction| {
+            let mut values = BTreeMap::new();
+            for key in keys {
+                let value = text(transaction, VALUES, key.as_str().into()).await?;
+                values.extend(value.map(|value| (key, value)));
+            }
+            Ok(values)
+        };
+        self.read(&[VALUES], read).await
     }
 }
 
@@ -264,9 +224,24 @@ fn create(database: &Database) -> IdbResult<()> {
     missing.into_iter().try_for_each(|name| database.create_object_store(name, ObjectStoreParams::new()).map(drop))
 }
 
-async fn owner(transaction: &Transaction) -> IdbResult<Option<u64>> {
-    let found = transaction.object_store(VALUES)?.get(Query::Key(OWNER.into()))?.await?;
-    Ok(found.and_then(|value| value.as_string()?.parse().ok()))
+/// The string under a key.
+pub(super) async fn text(transaction: &Transaction, store: &str, key: JsValue) -> IdbResult<Option<String>> {
+    let found = transaction.object_store(store)?.get(Query::Key(key))?.await?;
+    Ok(found.and_then(|value| value.as_string()))
+}
+
+/// See [`Store::labs`].
+pub(super) async fn labs(transaction: &Transaction) -> IdbResult<Vec<(LabKey, String)>> {
+    let format_1_range = KeyRange::bound(&format_1::META.into(), &"lab;".into(), None, Some(true))?;
+    let records = rows(transaction, LABS, None).await?;
+    let format_1_records = rows(transaction, VALUES, Some(format_1_range.into())).await?;
+    let text = |value: &JsValue| value.as_string().unwrap_or_default();
+    let numbered = records.iter().filter_map(|(key, value)| Some((LabKey::Number(key.as_f64()? as u32), text(value))));
+    let named = format_1_records.iter().filter_map(|(key, value)| {
+        let lab = key.as_string()?.strip_prefix(format_1::META)?.to_owned();
+        Some((LabKey::First(lab), text(value)))
+    });
+    Ok(numbered.chain(named).collect())
 }
 
 /// The keys and values that match a query, in key order.
@@ -276,57 +251,12 @@ async fn rows(transaction: &Transaction, name: &str, query: Option<Query>) -> Id
     Ok(keys.await?.into_iter().zip(values.await?).collect())
 }
 
-/// Issues the requests for one operation without awaiting them. The transaction's completion reports the result.
-fn issue_requests(transaction: &Transaction, lab: u32, op: &StoreOp, has_format_1: bool) -> IdbResult<()> {
-    let store = |name| transaction.object_store(name);
-    let number = |number: u64| key(&[lab.into(), (number as f64).into()]);
-    match op {
-        StoreOp::Chunk { hash, data } => {
-            store(CHUNKS)?.put(&Uint8Array::from(data.as_ref()), Some(&chunk_key(lab, *hash)))?;
-        }
-        StoreOp::DropChunks(hashes) => {
-            let chunks = store(CHUNKS)?;
-            hashes.iter().try_for_each(|hash| chunks.delete(Query::Key(chunk_key(lab, *hash))).map(drop))?;
-        }
-        StoreOp::Block { number: at, data } => {
-            store(BLOCKS)?.put(&Uint8Array::from(data.as_slice()), Some(&number(*at)))?;
-        }
-        StoreOp::DropBlocks { before } => {
-            let range = KeyRange::bound(&number(0), &number(*before), None, Some(true));
-            if *before > 0 {
-                store(BLOCKS)?.delete(Query::KeyRange(range?))?;
-            }
-        }
-        StoreOp::Record(text) => drop(store(LABS)?.put(&text.into(), Some(&lab.into()))?),
-        StoreOp::DropLab(LabKey::Number(other)) => {
-            store(LABS)?.delete(Query::Key((*other).into()))?;
-            store(CHUNKS)?.delete(prefix_range(&[(*other).into()])?)?;
-            store(BLOCKS)?.delete(prefix_range(&[(*other).into()])?)?;
-        }
-        StoreOp::DropLab(LabKey::First(name)) => {
-            store(VALUES)?.delete(Query::Key(format_1::meta_key(name).into()))?;
-            if has_format_1 {
-                FORMAT_1_STORES
-                    .iter()
-                    .try_for_each(|store_name| store(store_name)?.delete(prefix_range(&[name.into()])?).map(drop))?;
-            }
-        }
-        StoreOp::Put { key, value } => drop(store(VALUES)?.put(&value.into(), Some(&key.into()))?),
-        StoreOp::Delete { key } => drop(store(VALUES)?.delete(Query::Key(key.into()))?),
-    }
-    Ok(())
-}
-
-fn chunk_key(lab: u32, hash: u128) -> JsValue {
-    key(&[lab.into(), format!("{hash:032x}").into()])
-}
-
-fn key(parts: &[JsValue]) -> JsValue {
+pub(super) fn key(parts: &[JsValue]) -> JsValue {
     parts.iter().collect::<Array>().into()
 }
 
 /// The range of all keys that start with `parts`. In IndexedDB, arrays sort after numbers and strings.
-fn prefix_range(parts: &[JsValue]) -> IdbResult<Query> {
+pub(super) fn prefix_range(parts: &[JsValue]) -> IdbResult<Query> {
     let last = parts.iter().cloned().chain([Array::new().into()]).collect::<Array>();
     KeyRange::bound(&key(parts), &last, None, None).map(Query::KeyRange)
 }

@@ -18,12 +18,9 @@ pub enum StoreError {
     /// A later release has upgraded the database.
     #[error("{}", msg!(error_storage_newer))]
     Newer,
-    /// Another tab has become the writer.
+    /// Another tab has changed the lab, or the storage was cleared.
     #[error("{}", msg!(error_storage_taken))]
     Lost,
-    /// The storage was cleared while the page was open.
-    #[error("{}", msg!(error_storage_cleared))]
-    Emptied,
     /// Any other error, with the browser's message.
     #[error("{}", msg!(error_storage_failed, reason = _0))]
     Other(String),

@@ -1,11 +1,14 @@
-//! The file format for downloading a lab and opening it in any browser. It contains the stored pieces unchanged. A
-//! truncated or malformed file is reported and not opened.
+//! The file format for downloading a lab and opening it in any browser. A truncated
+//! or malformed file is reported and not opened.
 
 use crate::messages::msg;
 use thiserror::Error;
 
+use bytes::Bytes;
+use ottla_lab::DiskContents;
 use ottla_world::DiskChange;
 use serde_json::json;
+use std::collections::BTreeMap;
 
 use super::{
     entry,
@@ -13,9 +16,6 @@ use super::{
     record::{LabRecord, SavePoint, Unreadable},
     stored_lab::{LabAssembler, StoredLab},
 };
-
-#[allow(deprecated)]
-pub use crate::compat::of_first;
 
 /// The file's magic bytes.
 const MAGIC: &[u8] = b"ottla-lab/2\n";
@@ -63,8 +63,22 @@ pub fn head(piece: Piece, len: usize) -> Vec<u8> {
 }
 
 /// Converts a format 1 lab to pieces, without the end marker. Unreadable metadata is included verbatim.
-pub fn from_format_1(lab: &str, meta: &str, files: &[Format1File]) -> Vec<(Piece, Vec<u8>)> {
-    let disks = format_1::contents(files);
+pub fn from_format_1(lab: &str, meta: &str, files: &[Format1File]) -> Vec<(Piece, Bytes)> {
+    let record = |blocks, bytes| match format_1::read(meta, &[]) {
+        Ok(stored) => LabRecord::new(lab, 0, bytes, SavePoint { from: 0, to: blocks, meta: stored.meta }).to_text(),
+        Err(_) => json!({ "lab": lab, "damaged": meta }).to_string(),
+    };
+    pieces(&format_1::contents(files), record)
+}
+
+/// Converts a lab to pieces, without the end marker. Unlike the stored pieces, they hold nothing of deleted files.
+pub fn from_stored(lab: &str, saved_ms: i64, stored: &StoredLab) -> Vec<(Piece, Bytes)> {
+    let save_point = |blocks| SavePoint { from: 0, to: blocks, meta: stored.meta.clone() };
+    pieces(&stored.disks, |blocks, bytes| LabRecord::new(lab, saved_ms, bytes, save_point(blocks)).to_text())
+}
+
+/// `record` gets the number of blocks, and the size of the files in bytes.
+fn pieces(disks: &DiskContents, record: impl FnOnce(u64, u64) -> String) -> Vec<(Piece, Bytes)> {
     let contents = || disks.iter().flat_map(|(host, files)| files.iter().map(move |file| (host, file)));
     let changes: Vec<_> = contents()
         .map(|(host, (path, content))| {
@@ -74,18 +88,11 @@ pub fn from_format_1(lab: &str, meta: &str, files: &[Format1File]) -> Vec<(Piece
         .collect();
     let blocks = entry::encode(&changes);
     let bytes = contents().map(|(_, (_, content))| content.len()).sum();
-    let record = match format_1::read(meta, &[]) {
-        Ok(stored) => {
-            LabRecord::new(lab, 0, bytes, SavePoint { from: 0, to: blocks.len() as u64, meta: stored.meta }).to_text()
-        }
-        Err(_) => json!({ "lab": lab, "damaged": meta }).to_string(),
-    };
     let chunks = contents().flat_map(|(_, (_, content))| content.extents());
-    let chunks: std::collections::BTreeMap<_, _> =
-        chunks.map(|extent| (extent.hash(), extent.bytes().to_vec())).collect();
-    let mut pieces = vec![(Piece::Record, record.into_bytes())];
+    let chunks: BTreeMap<_, _> = chunks.map(|extent| (extent.hash(), extent.bytes().clone())).collect();
+    let mut pieces = vec![(Piece::Record, record(blocks.len() as u64, bytes).into())];
     pieces.extend(chunks.into_values().map(|data| (Piece::Chunk, data)));
-    pieces.extend(blocks.into_iter().map(|data| (Piece::Block, data)));
+    pieces.extend(blocks.into_iter().map(|data| (Piece::Block, data.into())));
     pieces
 }
 
@@ -155,8 +162,8 @@ mod tests {
     use super::*;
     use crate::store::format_1::Format1File;
 
-    fn encode(pieces: &[(Piece, Vec<u8>)]) -> Vec<u8> {
-        let all = pieces.iter().flat_map(|(piece, data)| [head(*piece, data.len()), data.clone()].concat());
+    fn encode(pieces: &[(Piece, Bytes)]) -> Vec<u8> {
+        let all = pieces.iter().flat_map(|(piece, data)| [head(*piece, data.len()), data.to_vec()].concat());
         begin().into_iter().chain(all).collect()
     }
 
@@ -172,7 +179,7 @@ mod tests {
         let data = (0..65_536_u32).map(|n| (n / 256) as u8).collect();
         let file = Format1File { host: "h".into(), path: "p".into(), len: 65_536, extents: vec![(0, data)] };
         let mut pieces = from_format_1("acks", meta, std::slice::from_ref(&file));
-        pieces.push((Piece::End, Vec::new()));
+        pieces.push((Piece::End, Bytes::new()));
         let whole = encode(&pieces);
         for read_bytes in [7, 100_000] {
             assert_eq!(read(&whole, read_bytes).unwrap(), format_1::read(meta, std::slice::from_ref(&file)).unwrap());

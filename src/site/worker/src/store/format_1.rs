@@ -11,9 +11,6 @@ use super::{
     stored_lab::StoredLab,
 };
 
-#[allow(deprecated)]
-pub use crate::compat::FirstFile;
-
 /// The size of an extent in format 1, in bytes.
 const EXTENT_BYTES: u64 = 65_536;
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Batch, LabAssembler, LabKey, StorageSlot, StoreOp, StoredLab, Unreadable, current};
+use super::{Batch, LabAssembler, LabKey, StorageSlot, StoreOp, StoredLab, Unreadable, current, keys};
 
 /// Labs and values in memory.
 #[derive(Clone, Debug, Default)]
@@ -54,11 +54,21 @@ impl MemoryStore {
                 self.labs.remove(other);
                 self.chunks.retain(|(owner, _), _| owner != other);
                 self.blocks.retain(|(owner, _), _| owner != other);
+                self.values.retain(|key, _| !key.starts_with(&keys::numbered(*other, "")));
             }
             StoreOp::DropLab(LabKey::First(_)) => {}
             StoreOp::Put { key, value } => drop(self.values.insert(key.clone(), value.clone())),
             StoreOp::Delete { key } => drop(self.values.remove(key)),
+            StoreOp::CopyValue { from, to } => match self.values.get(from).cloned() {
+                Some(value) => drop(self.values.insert(to.clone(), value)),
+                None => drop(self.values.remove(to)),
+            },
         }
+    }
+
+    /// The key and record of every lab.
+    pub fn records(&self) -> Vec<(LabKey, String)> {
+        self.labs.iter().map(|(number, text)| (LabKey::Number(*number), text.clone())).collect()
     }
 
     /// Loads the lab that a lesson or the sandbox opens, with its location.
@@ -66,7 +76,7 @@ impl MemoryStore {
     /// # Errors
     /// Fails if the lab is unreadable. A missing lab is reported as a damaged record.
     pub fn open(&self, lab: &str) -> Result<(StorageSlot, StoredLab), Unreadable> {
-        let labs: Vec<_> = self.labs.iter().map(|(key, text)| (LabKey::Number(*key), text.clone())).collect();
+        let labs = self.records();
         let (LabKey::Number(number), text) = current(&labs, lab).cloned().unwrap_or((LabKey::Number(0), String::new()))
         else {
             return Err(Unreadable::Record("of format 1".to_owned()));

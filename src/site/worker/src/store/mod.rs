@@ -4,14 +4,19 @@
 //! [`LabAssembler`] rebuilds a lab. Everything except the database is tested natively.
 //!
 //! Each list of operations is one atomic transaction, after which the storage holds a complete state of the lab. An
-//! unreadable lab is set aside, not overwritten.
+//! unreadable lab is archived, not overwritten. A running lab is written only through its [`Claim`].
 
+pub mod changes;
+mod claim;
+#[cfg(target_arch = "wasm32")]
+mod commit;
 #[cfg(target_arch = "wasm32")]
 mod database;
 mod entry;
 mod error;
 pub mod file;
 pub mod format_1;
+pub mod keys;
 pub mod memory;
 mod merge;
 mod operation;
@@ -21,13 +26,13 @@ mod stored_lab;
 mod transaction;
 mod writer;
 
+pub use claim::Claim;
 #[cfg(target_arch = "wasm32")]
-pub use database::Store;
+pub use database::{Store, storage_name};
 pub use error::StoreError;
 pub use operation::{LabKey, StoreOp};
 pub use record::{FORMAT, LabRecord, Meta, SavePoint, Summary, Unreadable, current, set_aside};
 pub use stored_lab::{LabAssembler, StoredLab};
+#[cfg(target_arch = "wasm32")]
+pub use transaction::Turns;
 pub use writer::{Batch, LabWriter, StorageSlot};
-
-#[allow(deprecated)]
-pub use crate::compat::{Assembly, Keeper, Kept, Moment, Place, first};

@@ -1,6 +1,7 @@
 //! Store operations as plain data. [`super::Store`] applies each list as one transaction.
 
 use bytes::Bytes;
+use serde::{Deserialize, Serialize};
 
 /// One change to the store.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -28,7 +29,7 @@ pub enum StoreOp {
     },
     /// Stores the lab's record.
     Record(String),
-    /// Deletes the record, chunks and blocks of the lab with this key. Named values such as its journal are deleted separately.
+    /// Deletes the record, chunks, blocks and [numbered values](super::keys::numbered) of the lab with this key.
     DropLab(LabKey),
     /// Stores a named value, which is independent of the lab's number.
     Put {
@@ -42,10 +43,24 @@ pub enum StoreOp {
         /// Its name.
         key: String,
     },
+    /// Gives one name the value of another, or no value if that has none.
+    CopyValue {
+        /// The name to read.
+        from: String,
+        /// The name to write.
+        to: String,
+    },
+}
+
+impl StoreOp {
+    /// Whether a full storage refuses it.
+    pub fn needs_room(&self) -> bool {
+        !matches!(self, Self::DropChunks(_) | Self::DropBlocks { .. } | Self::DropLab(_) | Self::Delete { .. })
+    }
 }
 
 /// The key of a saved lab.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum LabKey {
     /// A format 1 lab, keyed by its name.
     First(String),

@@ -19,43 +19,44 @@ use web_sys::{DomException, IdbTransaction};
 
 use super::StoreError;
 
-/// Runs a connection's transactions one after another, in the order in which they were requested.
+/// Lets tasks work one after another, in the order in which they asked.
 #[derive(Debug, Default)]
-pub struct TransactionQueue {
-    /// Closes when the transaction that was requested last has ended.
+pub struct Turns {
+    /// Closes when the task that asked last has finished.
     last: RefCell<Option<oneshot::Receiver<()>>>,
 }
 
-impl TransactionQueue {
-    /// Runs `work` in a transaction, and waits until that has committed or rolled back. An error of `work` aborts it.
-    pub async fn run<T>(
-        &self,
-        database: &Database,
-        stores: &[&str],
-        mode: TransactionMode,
-        work: impl AsyncFnOnce(&Transaction) -> Result<T, idb::Error>,
-    ) -> Result<T, StoreError> {
-        let _turn = self.wait_for_turn().await;
-        let inner = IdbTransaction::from(database.transaction(stores, mode).map_err(store_error)?);
-        let ended = watch(&inner);
-        let result = work(&Transaction::from(inner.clone())).await;
-        if result.is_err() {
-            // If the abort fails, the transaction has already ended.
-            drop(inner.abort());
-        }
-        let is_committed = ended.await.is_ok();
-        let value = result.map_err(store_error)?;
-        if is_committed { Ok(value) } else { Err(abort_error(&inner)) }
-    }
-
-    /// Waits for all earlier transactions. The next one starts when the result is dropped.
-    async fn wait_for_turn(&self) -> oneshot::Sender<()> {
+impl Turns {
+    /// Waits for all earlier turns. The next one starts when the result is dropped.
+    pub fn wait(&self) -> impl Future<Output = oneshot::Sender<()>> + use<> {
         let (turn, end_of_turn) = oneshot::channel();
-        if let Some(previous) = self.last.replace(Some(end_of_turn)) {
-            let (Ok(()) | Err(oneshot::Canceled)) = previous.await;
+        let previous = self.last.replace(Some(end_of_turn));
+        async move {
+            if let Some(previous) = previous {
+                let (Ok(()) | Err(oneshot::Canceled)) = previous.await;
+            }
+            turn
         }
-        turn
     }
+}
+
+/// Runs `work` in a transaction, and waits until that has committed or rolled back. An error of `work` aborts it.
+pub async fn run<T>(
+    database: &Database,
+    stores: &[&str],
+    mode: TransactionMode,
+    work: impl AsyncFnOnce(&Transaction) -> Result<T, idb::Error>,
+) -> Result<T, StoreError> {
+    let inner = IdbTransaction::from(database.transaction(stores, mode).map_err(store_error)?);
+    let ended = watch(&inner);
+    let result = work(&Transaction::from(inner.clone())).await;
+    if result.is_err() {
+        // If the abort fails, the transaction has already ended.
+        drop(inner.abort());
+    }
+    let is_committed = ended.await.is_ok();
+    let value = result.map_err(store_error)?;
+    if is_committed { Ok(value) } else { Err(abort_error(&inner)) }
 }
 
 /// Succeeds when the transaction commits. It fails on `abort`, which also fires for failed requests and for a quota error at commit.

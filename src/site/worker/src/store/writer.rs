@@ -34,7 +34,7 @@ pub struct StorageSlot {
     pub chunks: BTreeSet<u128>,
     /// The next unused block number.
     pub next_block: u64,
-    /// The lab to delete once this one is stored.
+    /// The format 1 lab to delete once this one is stored.
     pub replaces: Option<LabKey>,
 }
 
@@ -75,9 +75,8 @@ impl LabWriter {
         &self.slot
     }
 
-    /// Reports operations that will never be applied, so that the next batch stores the full state. `emptied` means
-    /// that earlier writes are lost too.
-    pub fn start_over<'a>(&mut self, lost: impl Iterator<Item = &'a StoreOp>, emptied: bool) {
+    /// Reports operations that will never be applied, so that the next batch stores the full state.
+    pub fn start_over<'a>(&mut self, lost: impl Iterator<Item = &'a StoreOp>) {
         self.base = None;
         for op in lost {
             match op {
@@ -85,9 +84,6 @@ impl LabWriter {
                 StoreOp::DropLab(other) => self.slot.replaces = Some(other.clone()),
                 _ => {}
             }
-        }
-        if emptied {
-            self.slot.chunks.clear();
         }
     }
 

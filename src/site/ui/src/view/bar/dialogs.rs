@@ -12,6 +12,7 @@ use crate::{
         challenge::solution_dialog,
         files::files_dialog,
         lesson::{compose_dialog, new_cluster_dialog, restart_dialog},
+        run_contents::failed_run_dialog,
         share::share,
         xray::{script_dialog, xray_dialog},
     },
@@ -30,7 +31,8 @@ pub fn dialogs(state: &State, dispatch: &Callback<Action>) -> Html {
         Some(Dialog::NewCluster) => new_cluster_dialog(&state.new_cluster),
         Some(Dialog::Compose) => compose_dialog(dispatch),
         Some(Dialog::Tool) => tool_page(&state.manual),
-        Some(Dialog::Settings) => settings_dialog(&state.settings, &state.labs, dispatch),
+        Some(Dialog::Settings) => settings_dialog(state, dispatch),
+        Some(Dialog::FailedRun) => failed_run_dialog(state, dispatch),
         Some(Dialog::Xray) => xray_dialog(&state.xray, dispatch),
         Some(Dialog::Script) => script_dialog(&state.script, state.terminals.all.len(), dispatch),
         Some(Dialog::Lessons) => picker(&Picker {

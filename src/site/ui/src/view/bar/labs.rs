@@ -1,4 +1,4 @@
-//! The list of saved labs, shown in Settings and after the engine has stopped. The running lab cannot be deleted here.
+//! The list of saved labs, shown in Settings and after the engine has stopped.
 
 use crate::{
     course,
@@ -66,12 +66,13 @@ fn row(dispatch: &Callback<Action>, lab: &SavedLab) -> Html {
                 <span class="muted">{ strings::summary(saved.as_deref(), lab.bytes, lab.running) }</span>
             </p>
             if let Some(reason) = &lab.aside { <p class="kept-aside">{ strings::archive_reason(reason) }</p> }
+            if lab.is_open_elsewhere { <p class="kept-aside" role="alert">{ strings::OPEN_ELSEWHERE }</p> }
             <div class="row">
                 <Button label={strings::DOWNLOAD} on={on(|key| LabsRequest::Download { key })} />
                 if !lab.running {
-                    <Button label={strings::OPEN} on={on(|key| LabsRequest::TryAgain { key })} />
-                    <ConfirmButton label={strings::DELETE} confirm_label={strings::DELETE_CONFIRM} on={delete} />
+                    <Button label={strings::OPEN} on={on(|key| LabsRequest::Open { key })} />
                 }
+                <ConfirmButton label={strings::DELETE} confirm_label={strings::DELETE_CONFIRM} on={delete} />
             </div>
         </li>
     }

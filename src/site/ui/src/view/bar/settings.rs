@@ -2,16 +2,13 @@
 
 use super::labs::SavedLabs;
 use crate::{
-    protocol::{InspectRequest, SavedLab, SessionRequest},
-    shared::Shared,
-    state::{
-        action::Action,
-        settings::{Settings, Theme},
-    },
+    protocol::{InspectRequest, SessionRequest},
+    state::{State, action::Action, settings::Theme},
     text::settings as strings,
     view::{
         kit::{Button, ConfirmButton, Dialog, filter_dispatch},
         lesson::progress_link,
+        run_contents::Contents,
     },
 };
 use ottla_text::text_of;
@@ -20,7 +17,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The Settings dialog.
-pub fn settings_dialog(settings: &Settings, labs: &Shared<Vec<SavedLab>>, dispatch: &Callback<Action>) -> Html {
+pub fn settings_dialog(state: &State, dispatch: &Callback<Action>) -> Html {
+    let settings = &state.settings;
     let theme = |theme: Theme, label: &'static str| {
         html! {
             <label class="choice">
@@ -62,8 +60,9 @@ pub fn settings_dialog(settings: &Settings, labs: &Shared<Vec<SavedLab>>, dispat
             <fieldset class="field">
                 <legend>{ strings::LAB }</legend>
                 <p>{ strings::LAB_ABOUT }</p>
+                <Contents contents={state.run_contents.clone()} />
                 <div class="row">
-                    <Button label={strings::DOWNLOAD}
+                    <Button label={strings::DOWNLOAD} disabled={state.run_contents.is_none()}
                         on={dispatch.reform(|_| Action::Engine(InspectRequest::DownloadJournal.into()))} />
                     <label class="button file-picker">
                         { strings::PLAY_RUN }
@@ -79,7 +78,7 @@ pub fn settings_dialog(settings: &Settings, labs: &Shared<Vec<SavedLab>>, dispat
                     <Button label={strings::EXPORT_LAB} on={dispatch.reform(|_| Action::Engine(SessionRequest::Export.into()))} />
                 </div>
             </fieldset>
-            <SavedLabs labs={labs.clone()} />
+            <SavedLabs labs={state.labs.clone()} />
         </Dialog>
     }
 }

@@ -3,7 +3,7 @@
 use crate::{
     protocol::SavedLab,
     shared::Shared,
-    state::{Crash, action::Action, layout::Pane},
+    state::{Crash, Dialog, action::Action, layout::Pane},
     text::{self, recovery as strings, settings},
     view::{
         bar::labs::SavedLabs,
@@ -25,10 +25,9 @@ pub fn recovery_pane(crash: &Crash, labs: &Shared<Vec<SavedLab>>, dispatch: &Cal
                     <Button label={strings::RESTART} on={dispatch.reform(|_| Action::RestartEngine)} class="is-main" />
                     <ConfirmButton label={settings::RESET} confirm_label={settings::RESET_CONFIRM} on={dispatch.reform(|()| Action::Reset)} />
                     if crash.journal.is_some() {
-                        <Button label={strings::SAVE} on={dispatch.reform(|_| Action::SaveCrash)} />
+                        <Button label={strings::SAVE} on={dispatch.reform(|_| Action::Dialog(Some(Dialog::FailedRun)))} />
                     }
                 </div>
-                if crash.journal.is_some() { <p class="muted">{ strings::SAVE_ABOUT }</p> }
                 <SavedLabs labs={labs.clone()} />
             </div>
         </section>

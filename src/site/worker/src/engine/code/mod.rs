@@ -12,23 +12,20 @@ mod workspace;
 
 use self::{tabs::Selection, test_run::TestRun, workspace::Workspace};
 use super::Engine;
-use crate::store::StoreOp;
+use crate::store::{StoreOp, keys};
 use ottla_lab::{Lab, fault_test::FaultTest};
 use ottla_view::{
     FileError, LabInput, TestReport,
     messages::{CodeRequest, CodeUpdate, WorkerUpdate},
 };
 
-/// The name of the value that holds a lab's source files.
-pub fn code_key(lab: &str) -> String {
-    format!("code:{lab}")
-}
-
 /// The state behind the Code view. None of it belongs to a run.
 #[derive(Debug, Default)]
 pub(super) struct CodeState {
     /// The lesson or sandbox whose files these are; `None` in a shared or recorded run.
     lab: Option<String>,
+    /// How often the worker has put another lab's files in place of those in the editor.
+    generation: u32,
     workspace: Workspace,
     /// The name and initial text of each of the lesson's files.
     starters: Vec<(String, String)>,
@@ -49,12 +46,17 @@ pub(super) struct CodeState {
 impl CodeState {
     /// Makes the next batch store the files again.
     pub(super) fn store_again(&mut self) {
-        self.workspace.is_changed |= !self.workspace.files().is_empty() || !self.workspace.tabs.is_empty();
+        self.workspace.is_changed |= self.lab.is_some();
     }
 }
 
 impl Engine {
-    /// Restores the source files of `lab`, from the value under [`code_key`] if there is one.
+    /// Makes the engine refuse edits from an editor that shows the files of another generation.
+    pub fn set_code_generation(&mut self, generation: u32) {
+        self.code.generation = generation;
+    }
+
+    /// Restores the source files of `lab`, from the value under [`keys::code`] if there is one.
     pub fn restore_code(&mut self, lab: &str, stored: Option<&str>) {
         self.code.lab = Some(lab.to_owned());
         self.code.workspace = stored.map(Workspace::parse).unwrap_or_default();
@@ -88,7 +90,7 @@ impl Engine {
     /// The write that brings the stored source files up to date.
     pub(super) fn take_code_op(&mut self) -> Option<StoreOp> {
         self.sync_workspace();
-        let key = code_key(&self.lab_writer.as_ref()?.slot().lab);
+        let key = keys::code(&self.lab_writer.as_ref()?.slot().lab);
         let workspace = &mut self.code.workspace;
         std::mem::take(&mut workspace.is_changed).then(|| StoreOp::Put { key, value: workspace.to_stored() })
     }

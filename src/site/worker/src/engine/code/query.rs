@@ -17,6 +17,8 @@ enum Query {
     /// Creates or replaces a file. It is refused if another lab has opened meanwhile.
     Edit {
         lab: Option<String>,
+        #[serde(default)]
+        generation: u32,
         path: String,
         text: String,
     },
@@ -58,7 +60,9 @@ pub(super) fn answer(engine: &mut Engine, query: &str) -> (String, Vec<WorkerUpd
     let mut updates = Vec::new();
     let result = match serde_json::from_str(query) {
         Ok(Query::State { digest }) => return (state::to_json(engine, &digest), Vec::new()),
-        Ok(Query::Edit { lab, .. }) if lab != engine.code.lab => Err(Refusal::OtherLab),
+        Ok(Query::Edit { lab, generation, .. }) if lab != engine.code.lab || generation != engine.code.generation => {
+            Err(Refusal::OtherLab)
+        }
         Ok(Query::Edit { path, text, .. }) => edit(engine, &path, text),
         Ok(Query::Save { path }) => {
             updates = engine.save(&path, Exit::Saved);
@@ -107,6 +111,7 @@ fn edit(engine: &mut Engine, path: &str, text: String) -> Result<Vec<WorkerUpdat
     if text.len() > if is_tab { MAX_TAB_BYTES } else { MAX_EDITED_BYTES } {
         return Err(Refusal::TooLarge);
     }
+    engine.edits += 1;
     if is_tab {
         engine.edit_tab(path, text);
         return Ok(Vec::new());

@@ -12,8 +12,10 @@ pub(super) struct State<'a> {
     /// The lesson's id or `sandbox`. A shared or recorded run has none.
     lab: Option<&'a str>,
     lesson: Option<&'a str>,
-    /// Whether this tab saves the lab.
-    is_stored: bool,
+    /// Changes when the files of another saved lab replace these.
+    generation: u32,
+    /// The number under which this tab saves the lab, if it does.
+    number: Option<u32>,
     /// The size limit of a source file.
     max_bytes: usize,
     /// The size limit of a file in `tabs`.
@@ -117,8 +119,9 @@ pub(super) fn to_json(engine: &mut Engine, known_digest: &str) -> String {
         |report: &TestReport| session.is_some_and(|session| session.code_digest(&engine.lab) == report.code);
     let state = State {
         lab: code.lab.as_deref(),
+        generation: code.generation,
         lesson: session.map(|session| session.lesson().id.as_str()),
-        is_stored: engine.lab_writer.is_some(),
+        number: engine.lab_writer.as_ref().map(|lab_writer| lab_writer.slot().number),
         max_bytes: MAX_EDITED_BYTES,
         max_tab_bytes: text_file::MAX_TAB_BYTES,
         tabs: workspace.tabs.open.iter().map(|tab| tab.path.as_str()).collect(),

@@ -85,18 +85,19 @@ fn the_editor_shows_file_changes_made_in_a_terminal() {
 }
 
 #[test]
-fn an_edit_while_rewound_creates_no_branch_and_is_included_in_a_share_link() {
+fn an_edit_while_rewound_creates_no_branch_and_is_not_in_a_link_to_that_moment() {
     let mut engine = open(None);
     let start_us = engine.lab().now().as_micros();
     run(&mut engine, "echo old > a.py");
     engine.handle_request(&HistoryRequest::Visit { at_us: start_us }.into());
     edit(&mut engine, "a.py", "new\n");
     let share = HistoryRequest::Share { says: String::new(), with_lesson: false };
-    let Some(Update::History(HistoryUpdate::Link(Ok(link)))) = engine.handle_request(&share.into()).pop() else {
+    let Some(Update::History(HistoryUpdate::Link { link: Ok(link), .. })) = engine.handle_request(&share.into()).pop()
+    else {
         panic!("no link");
     };
     assert!(engine.history.is_rewound());
-    assert_eq!(files(&mut Engine::open_link(&link).unwrap().0), ["a.py=new\n"]);
+    assert!(!files(&mut Engine::open_link(&link).unwrap().0).contains(&"a.py=new\n".to_owned()));
     assert!(run(&mut engine, "sleep 0.1; cat a.py").contains("cat a.py"));
     assert_eq!(files(&mut engine), ["a.py=new\n"]);
 }
@@ -115,7 +116,7 @@ fn restarting_a_step_or_the_lab_keeps_the_code() {
     edit(&mut engine, "b.py", "last");
     store.apply_batch(engine.take_batch(0));
     let mut restarted = Engine::open(Some(LESSON), None).unwrap();
-    restarted.restore_code("lab", store.values.get(&code_key(LESSON)).map(String::as_str));
+    restarted.restore_code("lab", store.values.get(&keys::code(LESSON)).map(String::as_str));
     restarted.handle_request(&starters);
     assert_eq!(files(&mut restarted), ["b.py=last", "consumer.py=starter\nmine\n"]);
 }
@@ -161,15 +162,24 @@ fn a_fault_test_and_its_failing_run_leave_the_learners_lab_unchanged() {
 }
 
 #[test]
-fn an_edit_is_unfinished_work_and_a_starter_is_not() {
+fn an_edit_is_work_and_a_starter_is_not() {
     let lesson = ottla_lesson::LessonDefinition::without_prose("challenge-delivery").unwrap();
     let mut engine = Engine::open_lesson(Some(lesson), None, ottla_lab::LabConfig::default()).unwrap();
     engine.restore_code("challenge-delivery", None);
     engine.handle_code(&CodeRequest::Starters(vec![("billing.py".into(), "pass".into())]));
     engine.write_edits();
-    assert!(!engine.has_unfinished_work());
+    assert!(!engine.has_work());
     engine.code.workspace.edit("billing.py", "print(1)".into());
     engine.write_edits();
-    assert!(engine.has_unfinished_work());
+    assert!(engine.has_work());
     assert_eq!(engine.lab.source_files(|_| true)["billing.py"], Ok("print(1)".to_owned()));
+}
+
+#[test]
+fn an_editor_with_the_files_of_a_replaced_lab_cannot_overwrite_the_new_ones() {
+    let mut engine = open(None);
+    edit(&mut engine, "a.py", "theirs");
+    engine.set_code_generation(1);
+    assert_eq!(edit(&mut engine, "a.py", "stale"), "other_lab");
+    assert_eq!(files(&mut engine), ["a.py=theirs"]);
 }

@@ -1,4 +1,4 @@
-//! The inactive branches of a lab. Their number is bounded, and the oldest is dropped first.
+//! The inactive branches of a lab. Only the user deletes one. The newest stay in memory, and the others are replayed on demand.
 
 use super::{
     checkpoints::Checkpoints,
@@ -14,15 +14,16 @@ use ottla_lab::{Lab, LabJournal};
 use ottla_view::{Branch, TimelineEntry, TimelineEvent};
 use ottla_world::Time;
 
-/// The maximum number of inactive branches.
-const MAX_BRANCHES: usize = 6;
+/// The maximum number of inactive branches whose state is in memory.
+const MAX_LOADED: usize = 6;
 
 /// The inactive branches, oldest first.
 #[derive(Debug, Default)]
 pub(super) struct Branches {
-    /// Branches from an earlier page load that have not been replayed yet.
     unloaded: Vec<UnloadedBranch>,
     loaded: Vec<LoadedBranch>,
+    /// Stored journals that this release cannot parse. They are stored again, so that saving does not destroy them.
+    pub(super) unreadable: Vec<String>,
     last_id: u32,
     /// Whether the branches have changed since they were stored.
     changed: bool,
@@ -55,13 +56,25 @@ impl Branches {
         self.last_id += 1;
         self.changed = true;
         self.loaded.push(LoadedBranch { id: self.last_id, newest, checkpoints, timeline });
-        if self.unloaded.len() + self.loaded.len() > MAX_BRANCHES {
-            if self.unloaded.is_empty() {
-                self.loaded.remove(0);
-            } else {
-                self.unloaded.remove(0);
-            }
-        }
+        self.unload_oldest();
+        self.last_id
+    }
+
+    /// Adds a branch that exists only as a journal.
+    pub(super) fn add_unloaded(&mut self, journal: LabJournal, acknowledged: u64, lost: u64, progress: LessonProgress) {
+        self.last_id += 1;
+        self.unloaded.push(UnloadedBranch { id: self.last_id, journal, acknowledged, lost, progress });
+    }
+
+    /// A run that starts from disks stays in memory, because they may be too large for its journal.
+    fn unload_oldest(&mut self) {
+        let excess = self.loaded.len().saturating_sub(MAX_LOADED);
+        let oldest = self.loaded[..excess].iter().position(|branch| !branch.newest.lab.starts_from_disks());
+        self.unloaded.extend(oldest.map(|index| self.loaded.remove(index).unload()));
+    }
+
+    /// The id of the branch that was added last.
+    pub(super) fn last_id(&self) -> u32 {
         self.last_id
     }
 
@@ -69,34 +82,25 @@ impl Branches {
         self.unloaded.is_empty() && self.loaded.is_empty()
     }
 
-    /// Loads saved branches, oldest first.
-    pub(super) fn restore(&mut self, runs: Vec<UnloadedBranch>) {
-        self.last_id = runs.last().map_or(0, |run| run.id);
-        self.unloaded = runs;
-    }
-
     /// Makes the next batch write the branches even if they are unchanged.
     pub(super) fn store_again(&mut self) {
         self.changed = true;
     }
 
-    /// The journal of a branch, if that branch is in memory.
-    pub(super) fn journal(&self, id: u32) -> Option<LabJournal> {
-        self.loaded.iter().find(|branch| branch.id == id).map(|branch| branch.newest.lab.journal())
+    /// The newest state of a branch, if that branch is in memory.
+    pub(super) fn lab(&self, id: u32) -> Option<&Lab> {
+        self.loaded.iter().find(|branch| branch.id == id).map(|branch| &branch.newest.lab)
     }
 
-    /// All replayable branches, if they have changed since they were stored.
+    /// All branches, oldest first, if they have changed since they were stored.
     pub(super) fn take_changed(&mut self) -> Option<Vec<UnloadedBranch>> {
         if !std::mem::take(&mut self.changed) {
             return None;
         }
-        let loaded = self.loaded.iter().filter(|branch| !branch.newest.lab.starts_from_disks()).map(|branch| {
-            let ledger = branch.newest.lab.view().ledger;
-            let journal = branch.newest.lab.journal();
-            let (acknowledged, lost) = (ledger.acknowledged, ledger.lost);
-            UnloadedBranch { id: branch.id, journal, acknowledged, lost, progress: branch.progress() }
-        });
-        Some(self.unloaded.iter().cloned().chain(loaded).collect())
+        let mut all: Vec<_> =
+            self.unloaded.iter().cloned().chain(self.loaded.iter().map(LoadedBranch::unload)).collect();
+        all.sort_by_key(|branch| branch.id);
+        Some(all)
     }
 
     /// The journal, end time and progress of a branch that must be replayed before it can be shown from `from` on.
@@ -118,17 +122,23 @@ impl Branches {
             Some(branch) => (branch.checkpoints, branch.timeline) = (checkpoints, timeline),
             None => {
                 self.unloaded.retain(|run| run.id != id);
-                self.loaded.insert(0, LoadedBranch { id, newest, checkpoints, timeline });
+                self.loaded.push(LoadedBranch { id, newest, checkpoints, timeline });
+                self.unload_oldest();
             }
         }
     }
 
-    /// Removes a branch and returns it if it is in memory.
-    pub(super) fn take(&mut self, id: u32) -> Option<LoadedBranch> {
-        self.changed = true;
-        self.unloaded.retain(|run| run.id != id);
+    /// Removes a branch that is in memory, and returns it.
+    pub(super) fn take_loaded(&mut self, id: u32) -> Option<LoadedBranch> {
         let index = self.loaded.iter().position(|branch| branch.id == id)?;
+        self.changed = true;
         Some(self.loaded.remove(index))
+    }
+
+    pub(super) fn delete(&mut self, id: u32) {
+        self.changed = true;
+        self.unloaded.retain(|branch| branch.id != id);
+        self.loaded.retain(|branch| branch.id != id);
     }
 
     /// Reconstructs a branch at time `at`, including the inputs at that time. A time after its end gives its final
@@ -153,7 +163,9 @@ impl Branches {
     /// The views of all branches, described relative to the open run.
     pub(super) fn rows(&self, newest: &Lab) -> Vec<Branch> {
         let unloaded = self.unloaded.iter().map(|run| run.row(newest));
-        unloaded.chain(self.loaded.iter().map(|branch| branch.row(newest))).collect()
+        let mut rows: Vec<_> = unloaded.chain(self.loaded.iter().map(|branch| branch.row(newest))).collect();
+        rows.sort_by_key(|row| row.id);
+        rows
     }
 }
 
@@ -184,6 +196,12 @@ impl UnloadedBranch {
 }
 
 impl LoadedBranch {
+    fn unload(&self) -> UnloadedBranch {
+        let (journal, ledger) = (self.newest.lab.journal(), self.newest.lab.view().ledger);
+        let (acknowledged, lost) = (ledger.acknowledged, ledger.lost);
+        UnloadedBranch { id: self.id, journal, acknowledged, lost, progress: self.progress() }
+    }
+
     fn progress(&self) -> LessonProgress {
         LessonProgress::capture(self.newest.session.as_ref(), &self.checkpoints)
     }

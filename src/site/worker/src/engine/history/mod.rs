@@ -13,7 +13,6 @@ mod step_starts;
 mod timeline;
 mod what_if;
 
-pub use self::saved_branches::branches_key;
 use self::{branches::Branches, checkpoints::Checkpoints, timeline::Timeline, what_if::WhatIf};
 pub(super) use self::{
     player::{Player, RunReplay},
@@ -65,6 +64,11 @@ impl History {
     /// The time of the newest state, while the history is shown.
     pub(super) fn present_time(&self) -> Option<Time> {
         self.rewound.as_ref().map(|rewound| rewound.newest.lab.now())
+    }
+
+    /// Whether the lab has other runs.
+    pub(super) fn has_branches(&self) -> bool {
+        !self.branches.is_empty()
     }
 
     /// Whether another run is shown beside this one.
@@ -314,11 +318,9 @@ impl Engine {
     }
 
     fn new_branch_updates(&mut self) -> Vec<WorkerUpdate> {
-        let mut updates: Vec<WorkerUpdate> = self
-            .leave_what_if()
-            .into_iter()
-            .chain([WorkerUpdate::History(HistoryUpdate::Begun), self.journal_message().into()])
-            .collect();
+        let mut updates = Vec::from_iter(self.leave_what_if());
+        let original = self.history.branches.last_id();
+        updates.extend([HistoryUpdate::Begun { original }.into(), self.journal_message().into()]);
         updates.extend(self.run_updates());
         updates.push(self.clock_message());
         updates
@@ -353,7 +355,7 @@ impl Engine {
     /// Switches to another branch.
     pub(super) fn switch_branch(&mut self, run: u32) -> Vec<WorkerUpdate> {
         let notice = self.load_branch(run, Time::MAX);
-        let Some(other) = self.history.branches.take(run) else { return Vec::new() };
+        let Some(other) = self.history.branches.take_loaded(run) else { return Vec::from_iter(notice) };
         let compared = self.leave_what_if();
         drop(self.return_to_present());
         self.pacer.forget_run();
@@ -381,7 +383,7 @@ impl Engine {
 
     /// Deletes another branch.
     pub(super) fn delete_branch(&mut self, run: u32) -> Vec<WorkerUpdate> {
-        drop(self.history.branches.take(run));
+        self.history.branches.delete(run);
         vec![self.branch_list_update()]
     }
 }

@@ -1,15 +1,13 @@
-//! Saves a lab's inactive branches as journals, which are replayed on demand. Their total size is bounded, and the lab
-//! also opens without them.
+//! Saves a lab's inactive branches as journals, which are replayed on demand. The lab also opens without them.
 
-use super::{Engine, History, branches::UnloadedBranch, step_starts::LessonProgress};
-use crate::engine::files::upload_allowance;
+use super::{Engine, History, branches::UnloadedBranch, step_starts::LessonProgress, timeline::is_user_input};
 use crate::{
     engine::{
         history::player::{Player, RunReplay},
         playback::Playback,
         snapshot::Snapshot,
     },
-    store::{StorageSlot, StoreOp},
+    store::{StorageSlot, StoreOp, keys},
 };
 use ottla_lab::{Lab, LabJournal, recorded_hash};
 use ottla_lesson::Session;
@@ -17,14 +15,6 @@ use ottla_view::messages::{Notice, SessionUpdate, WorkerUpdate};
 use ottla_world::Time;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
-
-/// The maximum total size of the stored journals, in bytes, plus an allowance for uploads. The oldest branches are dropped first.
-const MAX_BYTES: usize = 400_000;
-
-/// The key of the value that holds a lab's inactive branches.
-pub fn branches_key(lab: &str) -> String {
-    format!("left:{lab}")
-}
 
 /// The stored form of all inactive branches.
 #[derive(Debug, Default, Serialize, Deserialize)]
@@ -36,7 +26,7 @@ struct SavedBranches {
 }
 
 /// The stored form of one branch.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Debug, Default, Serialize, Deserialize)]
 struct SavedBranch {
     acknowledged: u64,
     lost: u64,
@@ -54,32 +44,44 @@ impl History {
     /// Returns a write for the store if a branch was added or removed.
     pub(in crate::engine) fn take_op(&mut self, slot: &StorageSlot) -> Option<StoreOp> {
         let all = self.branches.take_changed()?;
-        let limit = MAX_BYTES + upload_allowance(all.iter().map(|run| run.journal.entries.as_slice()));
         let stored = all.into_iter().map(|UnloadedBranch { journal, acknowledged, lost, progress, .. }| SavedBranch {
             acknowledged,
             lost,
             journal: journal.to_text(),
             progress,
         });
-        let mut runs: Vec<SavedBranch> = stored.collect();
-        while runs.iter().map(|run| run.journal.len()).sum::<usize>() > limit {
-            runs.remove(0);
-        }
+        let unreadable = self.branches.unreadable.iter().cloned();
+        let runs = unreadable.map(|journal| SavedBranch { journal, ..SavedBranch::default() }).chain(stored).collect();
         let value = serde_json::to_string(&SavedBranches { lab: slot.number, runs }).ok()?;
-        Some(StoreOp::Put { key: branches_key(&slot.lab), value })
+        Some(StoreOp::Put { key: keys::branches(&slot.lab), value })
     }
 }
 
 impl Engine {
-    /// Loads the saved branches of a reopened lab. Unreadable data is ignored.
+    /// Loads the saved branches of a reopened lab.
     pub fn restore_branches(&mut self, text: &str) {
         let number = self.lab_writer.as_ref().map(|lab_writer| lab_writer.slot().number);
         let stored = serde_json::from_str::<SavedBranches>(text).ok().filter(|stored| Some(stored.lab) == number);
-        let runs = (1..).zip(stored.unwrap_or_default().runs).filter_map(|(id, run)| {
-            let SavedBranch { acknowledged, lost, journal, progress } = run;
-            Some(UnloadedBranch { id, journal: LabJournal::parse(&journal).ok()?, acknowledged, lost, progress })
-        });
-        self.history.branches.restore(runs.collect());
+        stored.unwrap_or_default().runs.into_iter().for_each(|run| self.add_saved_branch(run));
+    }
+
+    fn add_saved_branch(&mut self, SavedBranch { acknowledged, lost, journal, progress }: SavedBranch) {
+        match LabJournal::parse(&journal) {
+            Ok(journal) => self.history.branches.add_unloaded(journal, acknowledged, lost, progress),
+            Err(_) => self.history.branches.unreadable.push(journal),
+        }
+    }
+
+    /// After a recovery from disks, makes the stored journal a branch if the open run lacks one of its user's inputs.
+    pub(in crate::engine) fn keep_unless_continued(&mut self, journal: String) {
+        let is_continued = |stored: LabJournal| {
+            let count = stored.entries.iter().rposition(|entry| is_user_input(&entry.input)).map_or(0, |last| last + 1);
+            self.lab.entries().starts_with(&stored.entries[..count])
+        };
+        if !LabJournal::parse(&journal).is_ok_and(is_continued) {
+            self.add_saved_branch(SavedBranch { journal, ..SavedBranch::default() });
+            self.history.store_branches_again();
+        }
     }
 
     /// The list of inactive branches, for a page that has just opened.
@@ -103,19 +105,17 @@ impl Engine {
         all
     }
 
-    /// The journal of the run that is shown beside the open one.
-    pub(in crate::engine) fn compared_journal(&self) -> Option<LabJournal> {
-        self.history.branches.journal(self.history.what_if.as_ref()?.id)
+    /// The newest state of the run that is shown beside the open one.
+    pub(in crate::engine) fn compared_lab(&self) -> Option<&Lab> {
+        self.history.branches.lab(self.history.what_if.as_ref()?.id)
     }
 
     /// Prepares another branch to be shown from time `from` on. It is replayed if it has only a journal, or no
-    /// checkpoint that early. Returns a notice if the replay differs from the saved branch. A branch that cannot be
-    /// replayed is deleted.
+    /// checkpoint that early. Returns a notice if the replay differs from the saved branch, or fails.
     pub(super) fn load_branch(&mut self, run: u32, from: Time) -> Option<WorkerUpdate> {
         let (journal, end, progress) = self.history.branches.needed_replay(run, from)?;
         let Some(player) = self.replay_journal(&journal, end, &progress) else {
-            drop(self.history.branches.take(run));
-            return None;
+            return Some(SessionUpdate::Notice(Notice::BranchNotReplayed).into());
         };
         let notice = divergence_notice(&journal, &player.snapshot.lab);
         self.history.branches.set_replayed(run, player);

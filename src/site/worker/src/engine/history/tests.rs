@@ -87,7 +87,7 @@ fn an_input_after_a_rewind_starts_a_branch_and_preserves_the_original_run() {
     let stored = store.open("sandbox").unwrap().1;
     assert_eq!(stored.meta.now_us, samples.last().unwrap().0, "the newest state is saved, not the rewound one");
     let branch_updates = engine.handle_request(&type_request(0, "echo otherwise"));
-    assert_eq!(branch_updates[0], HistoryUpdate::Begun.into());
+    assert_eq!(branch_updates[0], HistoryUpdate::Begun { original: 1 }.into());
     run_for_ms(&mut engine, 2_000);
     let other_branches = |messages: &[Update]| {
         let rows = messages.iter().rev().find_map(|m| {
@@ -268,19 +268,20 @@ fn the_timeline_lists_inputs_and_events_and_rewinding_adds_none() {
 }
 
 #[test]
-fn a_link_opens_at_its_moment_with_the_whole_run() {
+fn a_link_opens_at_its_moment_and_ends_there() {
     let (mut engine, samples) = play(8);
     engine.handle_request(&HistoryRequest::Visit { at_us: samples[9].0 }.into());
     let updates = engine.handle_request(&HistoryRequest::Share { says: "Look".into(), with_lesson: true }.into());
-    let [Update::History(HistoryUpdate::Link(Ok(link)))] = updates.as_slice() else { panic!("{updates:?}") };
+    let [Update::History(HistoryUpdate::Link { link: Ok(link), .. })] = updates.as_slice() else {
+        panic!("{updates:?}")
+    };
     let (mut other, target) = Engine::open_link(link).unwrap();
     assert!(matches!(other.initial_updates()[0], Update::Session(SessionUpdate::Opened { terminals: 2, .. })));
     let shown = other.link_updates(target);
     assert_eq!(shown[0], HistoryUpdate::Linked { says: "Look".into(), lesson: None }.into());
     assert_eq!(other.lab().state_hash(), samples[9].1);
     other.handle_request(&HistoryRequest::Now.into());
-    assert_eq!(other.lab().now(), engine.newest().now());
-    assert_eq!(other.newest().world().events(), engine.newest().world().events());
+    assert_eq!(other.newest().state_hash(), samples[9].1);
     assert!(link.len() < 2_000, "{} characters", link.len());
 }
 

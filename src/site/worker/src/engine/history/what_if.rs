@@ -30,6 +30,7 @@ impl Engine {
             self.copy_progress_to(&mut player);
             let Player { snapshot, checkpoints, timeline, .. } = player;
             self.history.branches.add(snapshot, checkpoints, timeline);
+            self.edits += 1;
         }
         vec![self.branch_list_update()]
     }

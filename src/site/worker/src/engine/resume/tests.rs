@@ -210,7 +210,7 @@ fn the_journal_and_the_progress_are_stored_atomically_with_the_lab_metadata() {
         assert!(with_metadata.iter().any(|op| matches!(op, StoreOp::Put { key, .. } if key == name)), "{name}");
     }
     // That batch never reaches the store, so the next one has to include its changes.
-    tab.engine.writes_failed(lists.iter().flatten(), false);
+    tab.engine.writes_failed(lists.iter().flatten());
     tab.save();
     let hash = tab.hash();
     assert_eq!((recovery_notice(&tab.reload()), tab.hash()), (None, hash));
@@ -302,7 +302,7 @@ fn corrupt_stored_run_data_loses_no_kafka_record() {
     let damages: [(&str, Damage, Option<RecoveryReason>); 7] = [
         ("run", |_| "1\n{".into(), Some(RecoveryReason::NoJournal)),
         ("run", |text| text.replacen('1', "2", 1), Some(RecoveryReason::NoJournal)),
-        ("run", |text| text.replace(ottla_lab::ENGINE_VERSION, "9.9.9"), Some(RecoveryReason::EngineChanged)),
+        ("run", |text| text.replace(ottla_lab::ENGINE_VERSION, "9.9.9"), None),
         ("run", |text| text.lines().take(4).collect::<Vec<_>>().join("\n"), Some(RecoveryReason::EngineChanged)),
         // Without a resume point the replay is checked against the disks.
         ("resume", |_| "[]".into(), None),
@@ -318,12 +318,44 @@ fn corrupt_stored_run_data_loses_no_kafka_record() {
 }
 
 #[test]
-fn a_journal_that_is_too_long_to_store_loses_no_record() {
+fn a_long_journal_is_stored_whole() {
     let mut tab = sandbox();
     (0..9).for_each(|_| drop(tab.type_line(1, &format!("# {}", "x".repeat(50_000)), 200)));
-    assert_eq!(recovery_notice(&tab.reload()), Some((RecoveryReason::NoJournal, false)));
-    assert!(tab.records("t").contains("first\n"));
-    assert_eq!(recovery_notice(&tab.reload()), None);
+    let hash = tab.hash();
+    assert_eq!((recovery_notice(&tab.reload()), tab.hash()), (None, hash));
+}
+
+#[test]
+fn no_recovery_loses_a_typed_line() {
+    type Damage = fn(&str) -> String;
+    let damages: [Damage; 3] = [
+        |text| text.replace(ottla_lab::ENGINE_VERSION, "0.0.1"),
+        |text| text.replace("\"brokers\":3", "\"brokers\":2"),
+        |text| text.replace("\"type\":", "\"unknown_input\":"),
+    ];
+    for (index, damage) in damages.into_iter().enumerate() {
+        let mut tab = sandbox();
+        tab.edit("run", damage);
+        for _ in 0..2 {
+            tab.reload_with(Replay::AfterCrash);
+            tab.type_line(0, "true", 200);
+            let journals = [keys::run("sandbox"), keys::branches("sandbox")].map(|key| tab.store.values.get(&key));
+            assert!(journals.into_iter().flatten().any(|text| text.contains("fault kill 3")), "damage {index}");
+        }
+    }
+}
+
+#[test]
+fn no_number_of_branches_drops_the_original_run() {
+    let mut tab = sandbox();
+    let original = tab.hash();
+    for attempt in 0..10 {
+        tab.engine.handle_request(&HistoryRequest::Undo.into());
+        tab.type_line(1, &format!("echo {attempt}"), 200);
+    }
+    tab.reload();
+    tab.engine.handle_request(&HistoryRequest::GoOnWith { run: 1 }.into());
+    assert_eq!(tab.hash(), original);
 }
 
 #[test]
@@ -357,7 +389,7 @@ fn a_link_to_a_comparison_opens_both_runs() {
     };
     assert_eq!(outcomes(tab.engine.handle_request(&HistoryRequest::Compare { run: Some(1) }.into())), Some((0, 1)));
     let answer = tab.engine.handle_request(&HistoryRequest::Share { says: String::new(), with_lesson: false }.into());
-    let [Update::History(HistoryUpdate::Link(Ok(link)))] = answer.as_slice() else { panic!("{answer:?}") };
+    let [Update::History(HistoryUpdate::Link { link: Ok(link), .. })] = answer.as_slice() else { panic!("{answer:?}") };
     let (mut engine, target) = Engine::open_link(link).unwrap();
     engine.initial_updates();
     assert_eq!(outcomes(engine.link_updates(target)), Some((0, 1)));
@@ -506,7 +538,7 @@ fn a_steps_recovery_preserves_files_from_before_a_restart_from_disks() {
         tab.engine.sync();
         tab.save();
         if !has_journal {
-            tab.store.values.remove(&run::run_key("first-records")).unwrap();
+            tab.store.values.remove(&keys::run("first-records")).unwrap();
         }
         tab.reload_with(Replay::AfterCrash);
         tab.engine.respond(&request);
