@@ -1,4 +1,4 @@
-//! Finds and reads the stored lab that a request opens. It deletes a lab only for [`Previous::Reset`].
+//! Finds and reads the stored lab that a request opens. It deletes a lab only if the user has reset it.
 
 use super::{
     Shared, locks,
@@ -84,6 +84,13 @@ async fn try_find(shared: &Shared, request: &OpenRequest, revision: u32, has_loc
     let labs = store.labs().await?;
     let mut lookup = Lookup::empty(lab);
     lookup.code = store.values([keys::code(lab)]).await?.into_values().next();
+    if let Previous::Leave { copy, had_work } = request.previous {
+        // The new lab has the copy's code, so it must be saved in its place.
+        lookup.saver.replaces = had_work.then(|| msg!(archived_by_tab).to_owned());
+        if let Some(number) = copy {
+            store.change(None, |labs, _| (changes::delete_copy(labs, number), ())).await?;
+        }
+    }
     let newest = current(&labs, lab);
     let chosen = labs.iter().find(|(key, _)| Some(key) == request.chosen.as_ref());
     let Some((key, record)) = chosen.or(newest) else { return Ok(lookup) };
@@ -99,7 +106,7 @@ async fn try_find(shared: &Shared, request: &OpenRequest, revision: u32, has_loc
             store.change(None, |labs, _| (changes::reset(labs, lab), ())).await?;
             return Ok(lookup);
         }
-        Previous::Reset | Previous::Leave | Previous::Archive(_) => return Ok(lookup),
+        Previous::Reset | Previous::Leave { .. } | Previous::Archive(_) => return Ok(lookup),
     }
     let is_archived = newest.is_none_or(|(newest, _)| newest != key);
     if is_archived {

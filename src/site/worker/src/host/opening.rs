@@ -35,8 +35,8 @@ pub(super) enum Previous {
     Reset,
     /// It is archived for this reason.
     Archive(String),
-    /// It stays as it is, because another tab has it.
-    Leave,
+    /// It stays as it is, because another tab has it. The user has reset this tab's copy, so that is deleted if it is stored.
+    Leave { copy: Option<u32>, had_work: bool },
 }
 
 /// A request to open a lab.

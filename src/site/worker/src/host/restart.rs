@@ -3,6 +3,7 @@
 use super::{
     Shared, Subject,
     opening::{self, OpenRequest, Previous},
+    saver::Saver,
     temporary::{self, TemporaryRun},
 };
 use crate::{engine::Engine, messages::msg};
@@ -42,7 +43,7 @@ pub(super) fn restart(shared: &Shared, cause: Restart) {
 fn own_request(shared: &Shared, mut request: OpenRequest, cause: Restart) -> OpenRequest {
     let host = &mut *shared.borrow_mut();
     let is_same_lab = !matches!(cause, Restart::Cluster(_)) || request.lesson.take().is_none();
-    let is_copy = host.saver().is_some() && !host.locks.has_lab(request.lab());
+    let copy = host.saver().filter(|_| !host.locks.has_lab(request.lab()));
     let is_beside_another = match host.next.as_ref().or(host.opening.as_ref()) {
         Some(latest) => latest.chosen.is_some() || matches!(latest.previous, Previous::Archive(_)),
         None => host.saver().is_some_and(|saver| saver.borrow().is_beside_another()),
@@ -55,14 +56,14 @@ fn own_request(shared: &Shared, mut request: OpenRequest, cause: Restart) -> Ope
         Restart::Reset(_) if request.previous_files.is_empty() => None,
         // Not every file of an incident is small enough to be carried over.
         Restart::Reset(_) => Some(msg!(archived_by_incident)),
-        _ if !is_copy && engine.is_some_and(|engine| !engine.has_work()) => None,
+        _ if copy.is_none() && engine.as_ref().is_some_and(|engine| !engine.has_work()) => None,
         Restart::LostStep => Some(msg!(archived_by_restart)),
         Restart::Variant(_) => Some(msg!(archived_by_variant)),
         Restart::Cluster(_) => Some(msg!(archived_by_cluster)),
     };
     request.previous = match reason {
         Some(reason) => Previous::Archive(reason.to_owned()),
-        None if is_copy => Previous::Leave,
+        None if let Some((saver, engine)) = copy.zip(engine) => discard_copy(&mut saver.borrow_mut(), engine),
         None if is_beside_another => Previous::Archive(msg!(archived_by_lab).to_owned()),
         None => Previous::Reset,
     };
@@ -72,6 +73,14 @@ fn own_request(shared: &Shared, mut request: OpenRequest, cause: Restart) -> Ope
         Restart::Reset(None) | Restart::LostStep => {}
     }
     request
+}
+
+/// Stops saving a second tab's copy.
+fn discard_copy(saver: &mut Saver, engine: &Engine) -> Previous {
+    let had_work = saver.has_own_work(engine);
+    let copy = saver.claim.take().filter(|claim| claim.is_archived).map(|claim| claim.number);
+    (saver.replaces, saver.saved_edits) = (None, u64::MAX);
+    Previous::Leave { copy, had_work }
 }
 
 /// Gives the new lab the configuration, variant and source files of the open one.

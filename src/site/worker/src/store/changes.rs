@@ -48,6 +48,12 @@ pub fn delete(labs: &Labs, key: &LabKey) -> Changes {
     values.chain([StoreOp::DropLab(key.clone())]).map(|op| (0, op)).collect()
 }
 
+/// Deletes a second tab's copy, unless another tab has made it the lab that its lesson opens.
+pub fn delete_copy(labs: &Labs, number: u32) -> Changes {
+    let is_archived = numbered(labs).any(|(other, text)| other == number && Summary::parse(text).aside.is_some());
+    if is_archived { delete(labs, &LabKey::Number(number)) } else { Changes::new() }
+}
+
 /// Deletes the lab that a lesson opens, except for the editor's files. It works in a full storage too.
 pub fn reset(labs: &Labs, lab: &str) -> Changes {
     let mut changes = current(labs, lab).map(|(key, _)| delete(labs, key)).unwrap_or_default();
