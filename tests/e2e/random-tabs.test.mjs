@@ -6,6 +6,7 @@ import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { press } from './code.mjs';
 import { mainMenu } from './controls.mjs';
+import { advance } from './engine.mjs';
 import { retry } from './retry.mjs';
 import {
   claimOf, closeDialog, deleteRow, download, hashOf, labRows, newCluster, openProfile, opened, readCode, readNotes, replayRun,
@@ -14,7 +15,7 @@ import {
 import { WHOLE, useSite } from './site.mjs';
 import { saved } from './stored.mjs';
 import { Model } from './tabs-model.mjs';
-import { type } from './terminal.mjs';
+import { enter } from './terminal.mjs';
 
 useSite();
 
@@ -152,7 +153,9 @@ class Sequence {
     if (tab.lab) return this.write(tab, 'note', writeNote);
     const mark = `note-${this.steps.length}`;
     this.model.temporary.push(mark);
-    return type(tab.page, 1, `echo ' ${mark}.end' > ${mark}.note`);
+    // A replayed run is paused.
+    await enter(tab.page, 1, `echo ' ${mark}.end' > ${mark}.note`);
+    return advance(tab.page, 1_000);
   }
 
   edit(tab) {
@@ -211,7 +214,7 @@ class Sequence {
   }
 
   async import(tab) {
-    const { lab, path, marks } = this.pick(this.files.slice(-2).filter((file) => file.marks.length > 0 || this.files.length !== 2));
+    const { lab, path, marks } = this.files.findLast((file) => file.marks.length > 0) ?? this.pick(this.files);
     this.note(`${lab} [${marks}]`);
     const isNew = ({ number }) => this.model.labs.every((before) => before.number !== number);
     await mainMenu(tab.page, 'Settings');
@@ -252,13 +255,12 @@ class Sequence {
     this.model.isFull = true;
   }
 
-  /** Follows the advice of the notice. The quota returns with the Delete, because a small lab frees too little of it. */
+  /** Follows the advice of the notice. The quota returns after the Delete, because a small lab frees too little of it. */
   async makeRoom(tab, lab) {
     const others = this.model.tabs.filter((other) => other !== tab);
     const candidates = listed(this.model).filter((stored) => others.every((other) => this.model.labOf(other) !== stored));
-    const restoring = this.profile.restoreQuota();
     if (candidates.length > 0) await this.delete(tab, lab, candidates);
-    await restoring;
+    await this.profile.restoreQuota();
     this.model.isFull = false;
   }
 

@@ -140,10 +140,14 @@ export async function claimOf(scope) {
 /** Waits until a tab says this about saving. */
 export const claims = (scope, wanted) => retry(async () => assert.equal(await claimOf(scope), wanted));
 
+/** Makes each reading's output unique, because `sees` skips a row that its pattern has matched before. */
+let readings = 0;
+
 /** Prints the notes in a lab's files, after a command if there is one, and returns their marks. */
 export async function readNotes(scope, command = 'true') {
-  await type(scope, 1, `${command}; echo notes: $(cat *.note) done`);
-  await sees(scope, 1, /^notes:.* done$/);
+  readings += 1;
+  await type(scope, 1, `${command}; echo notes: $(cat *.note) done ${readings}`);
+  await sees(scope, 1, new RegExp(`^notes:.* done ${readings}$`));
   const rows = await scope.locator('#terminal-0 .terminal-row').allTextContents();
   return marksIn(rows.findLast((row) => /^(\$ )*notes:/.test(row)));
 }

@@ -58,7 +58,9 @@ export class Model {
 
   /** The user deletes a lab. */
   delete(stored) {
-    for (const tab of this.tabs) if (this.labOf(tab) === stored) tab.typed = [];
+    // In a full storage, a tab that gets the lock still writes to its copy.
+    const isCopyOf = (tab) => this.isFull && stored.isArchived && stored.marks.includes(tab.typed[0]);
+    for (const tab of this.tabs) if (this.labOf(tab) === stored || isCopyOf(tab)) tab.typed = [];
     this.labs = this.labs.filter((other) => other !== stored);
   }
 

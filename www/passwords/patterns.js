@@ -62,7 +62,7 @@ export const CREDENTIALS = [
   /\b(?<name>addauth)\s+digest\s+[^\s:]{0,200}:/g,
   /[\s,](?<name>auth|digest):[^\s:]{1,200}:(?=\S{1,200}:[cdrwa]{1,5}\b)/g,
   // The lessons put a password into a file by replacing another one.
-  /(?<![\w.\/-])(?<name>s\/)(?:PASSWORD|(?:[a-z]{1,20}-)?secret)\//g,
+  /(?<![\w./-])(?<name>s\/)(?:PASSWORD|(?:[a-z]{1,20}-)?secret)\//g,
 ];
 
 /** A user of a JAAS entry for PLAIN or for ZooKeeper, in a line that matches `JAAS`. */
@@ -106,11 +106,11 @@ export const NO_SECRET = [
   // An empty string in JAAS, JSON or code.
   /(?:["']\]?\s*[:=,]|(?:^|[\s(,'])(?:\w+|user_[\w.@-]+)\s*=)\s*‸(?:""|\\"\\")(?:[\s;,)\]}]|\/?["'](?:[\s;]|$)|$)/,
   // The quote that ends the word or the string.
-  /(?:(?:^|[\s=(\[])'[^']*‸'(?:"")?|(?:^|[\s=(\[])"[^"]*‸")(?:[\s;,)\]}]|$)/,
+  /(?:(?:^|[\s=(\x5b])'[^']*‸'(?:"")?|(?:^|[\s=(\x5b])"[^"]*‸")(?:[\s;,)\]}]|$)/,
   // The end of a SCRAM password, of a word in JAAS, of a URL's password, and of a replacement in `sed`.
-  /[\[,]password=‸(?:(?<!\[password=‸)""|\\"\\")?(?:\]["']?(?:[\s;,]|$)|,(?:name|iterations|salt)=)/,
+  /[\x5b,]password=‸(?:(?<!\[password=‸)""|\\"\\")?(?:\]["']?(?:[\s;,]|$)|,(?:name|iterations|salt)=)/,
   /LoginModule\s[^‸]*‸(?:\s+\w+=|\s*;(?:["'\s]|$))/,
-  /:\/\/[^\s\/]*:‸@[^\s@]*(?:\s|$)/,
+  /:\/\/[^\s/]*:‸@[^\s@]*(?:\s|$)/,
   /s\/[\w-]+\/‸\//,
   // Kafka's logs and `kafka-configs.sh --describe`.
   /\s=\s‸(?:null|\[hidden\])\s*$|‸null sensitive=true|sensitive=true synonyms=[^‸]*‸null[,}]/,
@@ -124,8 +124,8 @@ export const NO_SECRET_UNLESS_LITERAL = [
   // The end of a shell word, or a comment in YAML.
   /(?<!:\s)‸(?:\s|[;&|)](?:[\s&|]|$))|‸\s+#/,
   // The end of an item in a YAML flow collection.
-  /:\s+[\[{][^‸]*‸\s*(?:,\s|[\]}]\s*$)/,
+  /:\s+[\x5b{][^‸]*‸\s*(?:,\s|[\]}]\s*$)/,
   // A switch or an expression. In a command, these would be the password.
-  /^(?![^‸]*(?:\s--?[A-Za-z]|\b(?:echo|printf|addauth)\s))[^‸]*‸(?:(?:null|None|[Tt]rue|[Ff]alse|args\.\w+)(?:[\s,;)}]|$)|(?:os\.environ|os\.getenv|sys\.argv|System\.get\w+|getpass|input)[.(\[])/,
-  /[A-Z]:\s+‸["'](?:true|false)["']\s*$|\s=\s+‸[\w.]+[(\[][^"']*$/,
+  /^(?![^‸]*(?:\s--?[A-Za-z]|\b(?:echo|printf|addauth)\s))[^‸]*‸(?:(?:null|None|[Tt]rue|[Ff]alse|args\.\w+)(?:[\s,;)}]|$)|(?:os\.environ|os\.getenv|sys\.argv|System\.get\w+|getpass|input)[.(\x5b])/,
+  /[A-Z]:\s+‸["'](?:true|false)["']\s*$|\s=\s+‸[\w.]+[(\x5b][^"']*$/,
 ];

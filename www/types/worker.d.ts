@@ -30,7 +30,7 @@ terminal: number | null,
  */
 is_current: boolean, blocked: BlockedCall | null, };
 
-export type Query = { "state": { digest: string, } } | { "edit": { lab: string | null, path: string, text: string, } } | { "save": { path: string, } } | { "close_tab": { path: string, discards: boolean, } } | "close_editor" | "start_test" | "cancel_test" | "open_test_run" | "close_test_run";
+export type Query = { "state": { digest: string, } } | { "edit": { lab: string | null, generation: number, path: string, text: string, } } | { "save": { path: string, } } | { "close_tab": { path: string, discards: boolean, } } | "close_editor" | "start_test" | "cancel_test" | "open_test_run" | "close_test_run";
 
 /**
  * Why a query was refused.
@@ -47,6 +47,10 @@ export type State = {
  * The lesson's id or `sandbox`. A shared or recorded run has none.
  */
 lab: string | null, lesson: string | null,
+/**
+ * Changes when the files of another saved lab replace these.
+ */
+generation: number,
 /**
  * The number under which this tab saves the lab, if it does.
  */

@@ -20,6 +20,8 @@ const QUERY_OWNER: &str = "whose?";
 const OWNED: &str = "mine";
 const TAKE_OVER: &str = "I take it";
 
+type MessageHandler = Closure<dyn Fn(MessageEvent)>;
+
 /// How a lock is requested.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LockMode {
@@ -38,7 +40,7 @@ pub struct TabLock {
     /// Resolves the promise that holds the Web Lock.
     release: Option<Function>,
     /// Replies to other tabs when Web Locks are unavailable.
-    responder: Option<(BroadcastChannel, Closure<dyn Fn(MessageEvent)>)>,
+    responder: Option<(BroadcastChannel, MessageHandler)>,
 }
 
 impl TabLock {
@@ -111,7 +113,7 @@ async fn request_by_broadcast(name: &str, mode: LockMode) -> Option<TabLock> {
     let on_message = {
         let (channel, replies) = (channel.clone(), replies.clone());
         let (is_refused, is_stolen) = (is_refused.clone(), lock.is_stolen.clone());
-        Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| match event.data().as_string().as_deref() {
+        MessageHandler::new(move |event: MessageEvent| match event.data().as_string().as_deref() {
             Some(OWNED) => is_refused.set(true),
             Some(QUERY_OWNER) if replies.get() && !is_stolen.get() => drop(channel.post_message(&OWNED.into())),
             Some(TAKE_OVER) => is_stolen.set(true),

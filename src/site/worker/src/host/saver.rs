@@ -50,7 +50,7 @@ impl Failure {
         Failure { error, report_at_ms: 0.0, backoff_ms: RETRY_MS.1, retry_at_ms: now_ms() + RETRY_MS.1 }
     }
 
-    /// What the page is told. Browsers' storage fails transiently, so most errors are reported only if they last.
+    /// The state to report. Browsers' storage fails transiently, so most errors are reported only if they last.
     pub fn state(&self) -> Option<SaveState> {
         match &self.error {
             StoreError::Quota => Some(SaveState::Full),
