@@ -447,6 +447,10 @@ impl State {
 
     /// Switches to the lesson that an imported or saved lab belongs to.
     fn switch_lesson(&mut self, lesson: Option<String>) -> Vec<Effect> {
+        // Otherwise the new address would count as leaving the shared run, and open the lesson's saved lab instead.
+        if self.temporary_progress.shared_run.take().is_some() {
+            self.leave_link();
+        }
         self.leave_lab();
         self.lesson.clone_from(&lesson);
         let text = self.request_lesson_text();

@@ -303,6 +303,16 @@ fn unsaved_work_makes_the_page_confirm_leaving() {
 }
 
 #[test]
+fn a_lab_that_is_imported_in_a_shared_run_is_not_replaced_when_the_address_changes() {
+    let mut state = state();
+    state.apply(Action::Route(Route::Run("1.x".into())));
+    state.apply(opened(None));
+    state.apply(from_engine(HistoryUpdate::Linked { says: String::new(), lesson: None }.into()));
+    state.apply(from_engine(SessionUpdate::GoesTo { lesson: Some("acks".into()) }.into()));
+    assert_eq!(state.apply(Action::Route(Route::Lesson("acks".into()))), []);
+}
+
+#[test]
 fn a_crash_in_a_shared_run_returns_to_the_own_lesson() {
     for restarting in [true, false] {
         let mut state = state();
