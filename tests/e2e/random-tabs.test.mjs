@@ -233,7 +233,13 @@ class Sequence {
     return archived(this.model).filter((stored) => this.model.tabs.every((tab) => this.model.labOf(tab) !== stored));
   }
 
-  async delete(tab, lab, candidates = listed(this.model)) {
+  /** The labs except the copies of other tabs, which save theirs again after a Delete. */
+  deletable(tab) {
+    const isOthersCopy = (stored) => stored.isArchived && this.model.tabs.some((other) => other !== tab && this.model.labOf(other) === stored);
+    return listed(this.model).filter((stored) => !isOthersCopy(stored));
+  }
+
+  async delete(tab, lab, candidates = this.deletable(tab)) {
     const { model } = this;
     const { stored, row } = await this.chooseRow(tab, candidates, lab);
     const isInUse = model.tabs.some((other) => other !== tab && model.labOf(other) === stored);
@@ -276,7 +282,7 @@ class Sequence {
       newCluster: isSandbox && 3,
       useThisTab: tab.lab && await claimOf(tab.page) === 'other_tab' && 4,
       download: hasLabs && 1,
-      delete: hasLabs && 2,
+      delete: this.deletable(tab).length > 0 && 2,
       import: hasRoom && 2,
       openArchived: hasRoom && this.unusedArchives().length > 0 && 3,
       fill: hasRoom && 1,
