@@ -3,9 +3,11 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { openTimeline, selectTerminal } from './controls.mjs';
+import { advance } from './engine.mjs';
 import { learn } from './learner.mjs';
 import { retry } from './retry.mjs';
 import { hasChanged, newVersionButton } from './revisions.mjs';
+import { share, visit } from './saved-labs.mjs';
 import { ONLY_WHOLE, open, settles, shot, useSite } from './site.mjs';
 import { restore, saved, storedValue } from './stored.mjs';
 import { SERVER, hasBrokers, inScrollback, output, sees, topic, type } from './terminal.mjs';
@@ -147,7 +149,7 @@ test('a link shows no lesson before its run, and a moment within that run', ONLY
 });
 
 // The events are simulated, because Playwright disables the cache. `browsers.test.mjs` uses the real one in WebKitGTK.
-test('only the owner of the storage stops in the back/forward cache, and it resumes without a prompt', ONLY_WHOLE, async (t) => {
+test('only a tab whose lab is saved stops in the back/forward cache, and it resumes without a prompt', ONLY_WHOLE, async (t) => {
   const fire = (tab, name) => tab.evaluate((name) => { dispatchEvent(new PageTransitionEvent(name, { persisted: true })); }, name);
   const { page, errors } = await open(t, { path: '#/sandbox' });
   page.on('dialog', (dialog) => { errors.push(dialog.type()); return dialog.accept(); });
@@ -156,13 +158,15 @@ test('only the owner of the storage stops in the back/forward cache, and it resu
   await saved(page, 'sandbox');
 
   const second = await page.context().newPage();
-  await second.goto(page.url());
-  await type(second, 1, 'n=7; echo $((n * 111))');
-  await sees(second, 1, '777');
+  await visit(second, await share(page));
+  await type(second, 2, 'n=7; echo $((n * 111))');
+  await advance(second, 1_000);
+  await sees(second, 2, '777');
   await fire(second, 'pagehide');
   await fire(second, 'pageshow');
-  await type(second, 1, 'echo $((n * 10101))');
-  await sees(second, 1, '70707');
+  await type(second, 2, 'echo $((n * 10101))');
+  await advance(second, 1_000);
+  await sees(second, 2, '70707');
   await second.close();
 
   await fire(page, 'pagehide');
