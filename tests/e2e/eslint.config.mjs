@@ -32,6 +32,6 @@ export default [
   { files: ['tests/e2e/**'], ignores: ['**/*.bench.mjs', 'tests/e2e/retry.mjs'], rules: { 'no-restricted-syntax': ['error', ...SLEEPS] } },
   { files: ['www/**', 'src/**'], languageOptions: { globals: globals.browser } },
   { files: ['packages/npm/**', 'tests/**', 'tools/**'], languageOptions: { globals: globals.nodeBuiltin } },
-  // End-to-end tests contain functions that run in the page.
-  { files: ['tests/e2e/**'], languageOptions: { globals: globals.browser } },
+  // End-to-end tests and benchmarks contain functions that run in the page.
+  { files: ['tests/bench/**', 'tests/e2e/**'], languageOptions: { globals: globals.browser } },
 ];
