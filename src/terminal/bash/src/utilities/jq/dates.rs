@@ -47,7 +47,7 @@ pub(super) fn strftime(value: &Json, format: &Json, name: &str) -> Result<Json> 
         _ => return Err(format!("{name}/1 requires parsed datetime inputs").into()),
     };
     let Json::Text(format) = format else { return Err(format!("{name}/1 requires a string format").into()) };
-    Ok(Json::Text(crate::utilities::format::format_date(seconds.saturating_mul(1000), format)?))
+    Ok(Json::from(crate::utilities::format::format_date(seconds.saturating_mul(1000), format)?))
 }
 
 /// The fields that `strptime` has parsed so far.

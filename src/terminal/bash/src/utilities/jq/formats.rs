@@ -22,7 +22,7 @@ const URI_ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
 
 fn to_text(value: &Json) -> String {
     match value {
-        Json::Text(text) => text.clone(),
+        Json::Text(text) => text.to_string(),
         other => other.line(),
     }
 }

@@ -1,15 +1,15 @@
-//! `jq`'s native functions and operators. Error messages are modelled on jq's, including how values are truncated.
+//! `jq`'s native functions. Error messages are modelled on jq's, including how values are truncated.
 
 use super::{
+    budget::Budget,
     cost, dates,
-    json::Json,
-    matching, paths,
+    json::{Json, compare_lists},
+    matching, operators, paths,
     reader::Reader,
-    run::{Emit, EvalResult, Interpreter, Item, Scope, Stop, ValuePath},
+    run::{Emit, EvalResult, Interpreter, Item, Scope, Stop, ValuePath, with_copies},
+    shared::{Array, Text},
     tree::Filter,
 };
-use crate::messages::msg;
-use std::cmp::Ordering;
 
 /// Functions that evaluate their own arguments or control their own output, with their arities.
 const FILTER_FUNCTIONS: &[(&str, usize)] = &[
@@ -115,80 +115,6 @@ fn error<T>(message: String) -> Result<T> {
     Err(Stop::from(message))
 }
 
-fn operand_error<T>(a: &Json, b: &Json, what: &str) -> Result<T> {
-    error(format!("{} and {} cannot be {what}", a.describe(), b.describe()))
-}
-
-/// Applies a comparison or arithmetic operator.
-///
-/// # Errors
-/// Fails if the operands are invalid for the operator.
-pub(super) fn binary(operator: &str, left: &Json, right: &Json) -> Result<Json> {
-    let order = |test: fn(Ordering) -> bool| Ok(Json::Bool(test(left.compare(right))));
-    match (operator, left, right) {
-        ("==", ..) => order(Ordering::is_eq),
-        ("!=", ..) => order(Ordering::is_ne),
-        ("<", ..) => order(Ordering::is_lt),
-        ("<=", ..) => order(Ordering::is_le),
-        (">", ..) => order(Ordering::is_gt),
-        (">=", ..) => order(Ordering::is_ge),
-        ("+", Json::Null, other) | ("+", other, Json::Null) => Ok(other.clone()),
-        ("/", Json::Number(_), Json::Number(0.0)) => operand_error(left, right, "divided because the divisor is zero"),
-        ("%", Json::Number(a), Json::Number(b)) => match (*a as i64, *b as i64) {
-            (_, 0) => operand_error(left, right, "divided (remainder) because the divisor is zero"),
-            (a, b) => Ok(Json::Number(a.wrapping_rem(b) as f64)),
-        },
-        ("+", Json::Number(a), Json::Number(b)) => Ok(Json::Number(a + b)),
-        ("-", Json::Number(a), Json::Number(b)) => Ok(Json::Number(a - b)),
-        ("*", Json::Number(a), Json::Number(b)) => Ok(Json::Number(a * b)),
-        ("/", Json::Number(a), Json::Number(b)) => Ok(Json::Number(a / b)),
-        ("+", Json::Text(a), Json::Text(b)) => Ok(Json::Text(format!("{a}{b}"))),
-        ("+", Json::Array(a), Json::Array(b)) => Ok(Json::Array([a.as_slice(), b].concat())),
-        ("+", Json::Object(a), Json::Object(b)) => {
-            let mut sum = a.clone();
-            sum.extend(b.clone());
-            Ok(Json::Object(sum))
-        }
-        ("-", Json::Array(a), Json::Array(b)) => {
-            let retained = |value: &&Json| !b.iter().any(|other| other.compare(value).is_eq());
-            Ok(Json::Array(a.iter().filter(retained).cloned().collect()))
-        }
-        ("*", Json::Text(text), Json::Number(times)) | ("*", Json::Number(times), Json::Text(text)) => {
-            let times = times.ceil();
-            match times * text.len() as f64 {
-                _ if times <= 0.0 => Ok(Json::Null),
-                size if size > 1e7 => Err(Stop::Fatal(msg!(unsupported_jq_string))),
-                _ => Ok(Json::Text(text.repeat(times as usize))),
-            }
-        }
-        ("*", Json::Object(a), Json::Object(b)) => {
-            let mut merged = a.clone();
-            for (key, new) in b {
-                let new = match (merged.get(key), new) {
-                    (Some(old @ Json::Object(_)), Json::Object(_)) => binary("*", old, new)?,
-                    _ => new.clone(),
-                };
-                merged.insert(key.clone(), new);
-            }
-            Ok(Json::Object(merged))
-        }
-        ("/", Json::Text(a), Json::Text(b)) => Ok(split(a, b)),
-        ("+", ..) => operand_error(left, right, "added"),
-        ("-", ..) => operand_error(left, right, "subtracted"),
-        ("*", ..) => operand_error(left, right, "multiplied"),
-        _ => operand_error(left, right, "divided"),
-    }
-}
-
-fn split(text: &str, separator: &str) -> Json {
-    let parts: Vec<&str> = match (text, separator) {
-        ("", _) => Vec::new(),
-        (text, "") => text.split("").filter(|c| !c.is_empty()).collect(),
-        (text, separator) => text.split(separator).collect(),
-    };
-    Json::Array(parts.into_iter().map(Json::from).collect())
-}
-
 /// The indices at which `part` occurs in `values`, or null if `part` is empty.
 pub(super) fn indices_of(values: &[Json], part: &[Json]) -> Json {
     if part.is_empty() {
@@ -219,19 +145,19 @@ pub(super) fn call<'p>(
         },
         ("path", [filter]) => {
             let paths = paths::paths(run, filter, bindings, &input.value)?;
-            paths.into_iter().try_for_each(|path| out(run, input.derived(Json::Array(path))))
+            paths.into_iter().try_for_each(|path| out(run, input.location.derived(Json::from(path))))
         }
         ("getpath", [path]) => getpath(run, path, bindings, input, out),
         ("limit", [count, filter]) => limit(run, (count, filter), bindings, input, out),
         ("recurse" | "while" | "until", _) => iterate(run, name, arguments, bindings, input, out),
         ("range", [from, to, step @ ..]) => range(run, (from, to, step.first()), bindings, input, out),
         ("input", _) => match run.input() {
-            Some(value) => out(run, input.derived(value)),
+            Some(value) => out(run, input.location.derived(value)),
             None => Err("break".into()),
         },
         ("inputs", _) => {
             while let Some(value) = run.input() {
-                out(run, input.derived(value))?;
+                out(run, input.location.derived(value))?;
             }
             Ok(())
         }
@@ -239,16 +165,17 @@ pub(super) fn call<'p>(
             let (patterns, flags) =
                 (run.eval_all(pattern, bindings, &input.value)?, run.eval_all(flags, bindings, &input.value)?);
             for (pattern, flags) in patterns.iter().flat_map(|p| flags.iter().map(move |f| (p, f))) {
-                run.meter(|| cost::regex(&input.value, pattern, flags))?;
+                run.budget.meter(|| cost::regex(&input.value, pattern))?;
+                run.budget.charge(input.value.size() + pattern.size())?;
                 for text in matching::substitute(run, &input.value, (pattern, flags), new, bindings)? {
-                    out(run, input.derived(text))?;
+                    out(run, input.location.derived(text))?;
                 }
             }
             Ok(())
         }
         ("sort_by" | "group_by" | "unique_by" | "min_by" | "max_by", [key]) => {
             let value = by_key(run, name, key, bindings, &input.value)?;
-            out(run, input.derived(value))
+            out(run, input.location.derived(value))
         }
         _ => with_values(run, name, arguments, bindings, input, out),
     }
@@ -266,27 +193,38 @@ fn with_values<'p>(
     let mut rows: Vec<Vec<Json>> = vec![Vec::new()];
     for argument in arguments.iter().rev() {
         let values = run.eval_all(argument, bindings, &input.value)?;
-        run.meter(|| {
-            let total = |values: &[Json]| values.iter().map(cost::copy).sum::<u64>();
-            let earlier: u64 = rows.iter().map(|row| total(row)).sum();
-            earlier * values.len() as u64 + total(&values) * rows.len() as u64
-        })?;
+        run.budget.charge(rows.len() as u64 * values.len() as u64)?;
         let extend_row =
             |row: &Vec<Json>| values.iter().map(|v| [std::slice::from_ref(v), row].concat()).collect::<Vec<_>>();
         rows = rows.iter().flat_map(extend_row).collect();
     }
-    for row in rows {
-        run.charge(input.value.size())?;
-        run.meter(|| cost::function(name, &input.value, &row))?;
-        match (name, call_native(run, name, &input.value, &row)?) {
+    for (row, value) in with_copies(rows, input.value) {
+        run.budget.meter(|| cost::function(name, &value, &row))?;
+        run.budget.charge(values_read(name, &value, &row))?;
+        match (name, call_native(run, name, value, &row)?) {
             // These produce multiple outputs.
             ("match" | "tostream", Json::Array(results)) => {
-                results.into_iter().try_for_each(|value| out(run, input.derived(value)))?;
+                run.budget.charge(results.size())?;
+                results.iter().try_for_each(|value| out(run, input.location.derived(value.clone())))?;
             }
-            (_, value) => out(run, input.derived(value))?,
+            ("setpath" | "delpaths", value) => out(run, input.location.derived(value))?,
+            (_, value) => {
+                run.budget.charge_copies(value.width())?;
+                out(run, input.location.derived(value))?;
+            }
         }
     }
     Ok(())
+}
+
+/// The size of what a native function reads.
+fn values_read(name: &str, input: &Json, arguments: &[Json]) -> u64 {
+    match (name, input, arguments) {
+        ("type" | "not" | "setpath", ..) | ("length", Json::Array(_) | Json::Object(_), _) => 0,
+        ("has" | "delpaths", _, [argument]) => argument.size(),
+        ("length" | "keys_unsorted" | "reverse", ..) => input.width(),
+        _ => input.size() + arguments.iter().map(Json::size).sum::<u64>(),
+    }
 }
 
 fn getpath<'p>(
@@ -298,10 +236,9 @@ fn getpath<'p>(
 ) -> EvalResult {
     for path in run.eval_all(path, bindings, &input.value)? {
         let Json::Array(path) = path else { return Err("Path must be specified as an array".into()) };
-        run.meter(|| cost::copy(&input.value))?;
-        let value = paths::get(&input.value, &path)?;
+        let value = paths::get(&mut run.budget, &input.value, &path)?;
         let location = match &input.location {
-            ValuePath::At(parent) => ValuePath::At([parent.as_slice(), &path].concat()),
+            ValuePath::At(parent) => ValuePath::At([parent.as_slice(), path.as_slice()].concat()),
             other => other.clone(),
         };
         out(run, Item { value, location })?;
@@ -353,12 +290,12 @@ fn range<'p>(
     let (from, to) = (numbers(run, from)?, numbers(run, to)?);
     let step = step.map_or(Ok(vec![1.0]), |step| numbers(run, step))?;
     for (from, to) in from.iter().flat_map(|from| to.iter().map(move |to| (*from, *to))) {
-        run.meter(|| 1 + step.len() as u64)?;
+        run.budget.charge(step.len() as u64)?;
         for step in &step {
             let mut at = from;
             while (*step > 0.0 && at < to) || (*step < 0.0 && at > to) {
-                run.charge(0)?;
-                out(run, input.derived(Json::Number(at)))?;
+                run.budget.charge(0)?;
+                out(run, input.location.derived(Json::Number(at)))?;
                 at += step;
             }
         }
@@ -377,7 +314,7 @@ fn iterate<'p>(
 ) -> EvalResult {
     let mut stack = vec![input];
     while let Some(item) = stack.pop() {
-        run.charge(0)?;
+        run.budget.charge(0)?;
         let (condition, next) = match arguments {
             [condition, next] => {
                 (run.eval_all(condition, bindings, &item.value)?.pop().is_some_and(|v| v.is_true()), next)
@@ -394,9 +331,10 @@ fn iterate<'p>(
             ("until", false) => {}
             _ => out(run, item.clone())?,
         }
-        let mut found = Vec::new();
+        let (mut found, mut size) = (Vec::new(), 0);
         run.run(next, bindings, item, &mut |run, item| {
-            run.charge(item.value.size())?;
+            size += item.value.size();
+            run.budget.check(size, item.value.depth())?;
             found.push(item);
             Ok(())
         })?;
@@ -414,23 +352,26 @@ fn by_key<'p>(
 ) -> Result<Json> {
     let what = if name == "group_by" { "grouped" } else { "sorted" };
     let Json::Array(values) = input else {
+        run.budget.charge(input.size())?;
         return error(format!("{} cannot be {what}, as it is not an array", input.describe()));
     };
     let mut keyed = Vec::new();
-    for value in values {
-        keyed.push((Json::Array(run.eval_all(key, bindings, value)?), value.clone()));
+    for value in values.iter() {
+        let key = run.eval_all(key, bindings, value)?;
+        run.budget.charge(key.iter().map(Json::size).sum())?;
+        keyed.push((key, value.clone()));
     }
-    keyed.sort_by(|(a, _), (b, _)| a.compare(b));
-    let mut groups: Vec<(Json, Vec<Json>)> = Vec::new();
+    keyed.sort_by(|(a, _), (b, _)| compare_lists(a, b));
+    let mut groups: Vec<(Vec<Json>, Vec<Json>)> = Vec::new();
     for (key, value) in keyed {
         match groups.last_mut() {
-            Some((last, group)) if last.compare(&key).is_eq() => group.push(value),
+            Some((last, group)) if compare_lists(last, &key).is_eq() => group.push(value),
             _ => groups.push((key, vec![value])),
         }
     }
     let groups = groups.into_iter().map(|(_, group)| group);
     Ok(match name {
-        "group_by" => Json::Array(groups.map(Json::Array).collect()),
+        "group_by" => Json::Array(groups.map(Json::from).collect()),
         "unique_by" => Json::Array(groups.filter_map(|group| group.into_iter().next()).collect()),
         "sort_by" => Json::Array(groups.flatten().collect()),
         "min_by" => groups.flatten().next().unwrap_or(Json::Null),
@@ -440,7 +381,7 @@ fn by_key<'p>(
 
 fn contains(value: &Json, part: &Json) -> Result<bool> {
     Ok(match (value, part) {
-        (Json::Text(text), Json::Text(part)) => text.contains(part.as_str()),
+        (Json::Text(text), Json::Text(part)) => text.contains(&**part),
         (Json::Array(values), Json::Array(parts)) => {
             parts.iter().all(|part| values.iter().any(|value| contains(value, part).unwrap_or(false)))
         }
@@ -468,13 +409,13 @@ fn events(value: &Json, path: &[Json], results: &mut Vec<Json>) {
         _ => Vec::new(),
     };
     if parts.is_empty() {
-        return results.push(Json::Array(vec![Json::Array(path.to_vec()), value.clone()]));
+        return results.push(Json::from(vec![Json::from(path.to_vec()), value.clone()]));
     }
     for (key, part) in &parts {
         events(part, &[path, std::slice::from_ref(key)].concat(), results);
     }
     let last = parts.last().map(|(key, _)| key.clone());
-    results.push(Json::Array(vec![Json::Array(path.iter().cloned().chain(last).collect())]));
+    results.push(Json::from(vec![Json::Array(path.iter().cloned().chain(last).collect())]));
 }
 
 /// Converts a value to its `tostream` events.
@@ -523,10 +464,10 @@ fn call_on_string(name: &str, text: &str, arguments: &[Json]) -> Result<Json> {
     Ok(match (name, arguments) {
         ("length", _) => Json::from(text.chars().count()),
         ("utf8bytelength", _) => Json::from(text.len()),
-        ("ascii_downcase", _) => Json::Text(text.to_ascii_lowercase()),
-        ("ascii_upcase", _) => Json::Text(text.to_ascii_uppercase()),
+        ("ascii_downcase", _) => Json::from(text.to_ascii_lowercase()),
+        ("ascii_upcase", _) => Json::from(text.to_ascii_uppercase()),
         ("explode", _) => Json::Array(text.chars().map(|c| Json::from(c as usize)).collect()),
-        ("reverse", _) => Json::Text(text.chars().rev().collect()),
+        ("reverse", _) => Json::from(text.chars().rev().collect::<String>()),
         ("trim", _) => Json::from(text.trim()),
         ("ltrim", _) => Json::from(text.trim_start()),
         ("rtrim", _) => Json::from(text.trim_end()),
@@ -535,23 +476,22 @@ fn call_on_string(name: &str, text: &str, arguments: &[Json]) -> Result<Json> {
             number @ Json::Number(_) => number,
             _ => return error(format!("{} cannot be parsed as a number", Json::from(text).describe())),
         },
-        ("startswith", [Json::Text(part)]) => Json::Bool(text.starts_with(part.as_str())),
-        ("endswith", [Json::Text(part)]) => Json::Bool(text.ends_with(part.as_str())),
-        ("ltrimstr", [Json::Text(part)]) => Json::from(text.strip_prefix(part.as_str()).unwrap_or(text)),
-        ("rtrimstr", [Json::Text(part)]) => Json::from(text.strip_suffix(part.as_str()).unwrap_or(text)),
+        ("startswith", [Json::Text(part)]) => Json::Bool(text.starts_with(&**part)),
+        ("endswith", [Json::Text(part)]) => Json::Bool(text.ends_with(&**part)),
+        ("ltrimstr", [Json::Text(part)]) => Json::from(text.strip_prefix(&**part).unwrap_or(text)),
+        ("rtrimstr", [Json::Text(part)]) => Json::from(text.strip_suffix(&**part).unwrap_or(text)),
         ("ltrimstr" | "rtrimstr", _) => Json::from(text),
-        ("split", [Json::Text(separator)]) => split(text, separator),
+        ("split", [Json::Text(separator)]) => operators::split(text, separator),
         ("indices", [Json::Text(part)]) if !part.is_empty() => {
-            let starts =
-                (0..text.len()).filter(|at| text.is_char_boundary(*at) && text[*at..].starts_with(part.as_str()));
-            Json::Array(starts.map(|at| Json::from(text[..at].chars().count())).collect())
+            let starts = text.char_indices().enumerate().filter(|(_, (at, _))| text[*at..].starts_with(&**part));
+            Json::Array(starts.map(|(index, _)| Json::from(index)).collect())
         }
         _ => return call_on_any(name, &Json::from(text), arguments),
     })
 }
 
 /// Calls a native function whose input is an array.
-fn call_on_array(name: &str, values: &[Json], arguments: &[Json]) -> Result<Json> {
+fn call_on_array(budget: &mut Budget, name: &str, values: &Array, arguments: &[Json]) -> Result<Json> {
     Ok(match (name, arguments) {
         ("length", _) => Json::from(values.len()),
         ("keys" | "keys_unsorted", _) => Json::Array((0..values.len()).map(Json::from).collect()),
@@ -560,30 +500,31 @@ fn call_on_array(name: &str, values: &[Json], arguments: &[Json]) -> Result<Json
         ("flatten", [Json::Number(depth)]) if *depth < 0.0 => {
             return Err("flatten depth must not be negative".into());
         }
-        ("flatten", [Json::Number(depth)]) => Json::Array(flatten_values(values, *depth)),
+        ("flatten", [Json::Number(depth)]) => Json::from(flatten_values(values, *depth)),
         ("implode", _) => {
             let to_char = |value: &Json| match value {
                 Json::Number(code) => char::from_u32(*code as u32).ok_or("Invalid codepoint literal"),
                 _ => Err("Unicode codepoint must be numeric"),
             };
-            Json::Text(values.iter().map(to_char).collect::<std::result::Result<_, _>>()?)
+            Json::from(values.iter().map(to_char).collect::<std::result::Result<String, _>>()?)
         }
         ("indices", [Json::Array(part)]) => indices_of(values, part),
         ("indices", [value]) => indices_of(values, std::slice::from_ref(value)),
         ("join", [separator]) => {
             let mut joined = Json::Null;
-            for value in values {
+            for value in values.iter() {
                 let text = match value {
                     Json::Null => Json::from(""),
-                    Json::Number(_) | Json::Bool(_) => Json::Text(value.line()),
+                    Json::Number(_) | Json::Bool(_) => Json::from(value.line()),
                     other => other.clone(),
                 };
-                let before = if joined == Json::Null { Json::from("") } else { binary("+", &joined, separator)? };
-                joined = binary("+", &before, &text)?;
+                let before =
+                    if joined == Json::Null { Json::from("") } else { operators::add(budget, joined, separator)? };
+                joined = operators::add(budget, before, &text)?;
             }
             if joined == Json::Null { Json::from("") } else { joined }
         }
-        _ => return call_on_any(name, &Json::Array(values.to_vec()), arguments),
+        _ => return call_on_any(name, &Json::Array(values.clone()), arguments),
     })
 }
 
@@ -592,15 +533,15 @@ fn call_on_any(name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
     Ok(match (name, input, arguments) {
         ("not", ..) => Json::Bool(!input.is_true()),
         ("type", ..) => Json::from(input.kind()),
-        ("tojson", ..) => Json::Text(input.line()),
+        ("tojson", ..) => Json::from(input.line()),
         ("tostring", Json::Text(_), _) | ("tonumber", Json::Number(_), _) => input.clone(),
-        ("tostring", ..) => Json::Text(input.line()),
+        ("tostring", ..) => Json::from(input.line()),
         ("ltrimstr" | "rtrimstr", ..) => input.clone(),
         ("length", Json::Null, _) => Json::Number(0.0),
         ("length", Json::Object(object), _) => Json::from(object.len()),
         ("length", ..) => return error(format!("{} has no length", input.describe())),
         ("keys" | "keys_unsorted", Json::Object(object), _) => {
-            let mut keys: Vec<String> = object.keys().cloned().collect();
+            let mut keys: Vec<Text> = object.keys().cloned().collect();
             if name == "keys" {
                 keys.sort();
             }
@@ -612,24 +553,14 @@ fn call_on_any(name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
             return error(format!("Cannot check whether {} has a {} key", input.kind(), key.kind()));
         }
         ("contains", _, [part]) => Json::Bool(contains(input, part)?),
-        ("setpath", _, [Json::Array(path), value]) => paths::set(input.clone(), path, value.clone())?,
-        ("setpath", ..) => return Err("Path must be specified as an array".into()),
-        ("delpaths", _, [Json::Array(path_list)]) => {
-            let path = |path: &Json| match path {
-                Json::Array(path) => Ok(path.clone()),
-                _ => Err(Stop::from("Path must be specified as an array")),
-            };
-            paths::delete_paths(input.clone(), path_list.iter().map(path).collect::<Result<_>>()?)?
-        }
-        ("delpaths", ..) => return Err("Paths must be specified as an array".into()),
-        ("reverse", Json::Null, _) => Json::Array(Vec::new()),
+        ("reverse", Json::Null, _) => Json::from(Vec::new()),
         ("indices", Json::Null, _) => Json::Null,
-        ("tostream", ..) => Json::Array(stream(input)),
+        ("tostream", ..) => Json::from(stream(input)),
         ("mktime", ..) => Json::Number(dates::seconds(input)? as f64),
         ("gmtime" | "localtime", ..) => dates::broken_down(input)?,
         ("strftime" | "strflocaltime", _, [format]) => dates::strftime(input, format, name)?,
         ("strptime", _, [format]) => dates::strptime(input, format)?,
-        ("match", _, [pattern, flags]) => Json::Array(matching::matches(input, pattern, flags)?),
+        ("match", _, [pattern, flags]) => Json::from(matching::matches(input, pattern, flags)?),
         ("test", _, [pattern, flags]) => Json::Bool(matching::test(input, pattern, flags)?),
         ("pow", _, [Json::Number(base), Json::Number(exponent)]) => Json::Number(libm::pow(*base, *exponent)),
         ("atan2", _, [Json::Number(y), Json::Number(x)]) => Json::Number(libm::atan2(*y, *x)),
@@ -648,34 +579,44 @@ fn call_on_any(name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
     })
 }
 
-fn call_native(run: &mut Interpreter<'_>, name: &str, input: &Json, arguments: &[Json]) -> Result<Json> {
+fn call_native(run: &mut Interpreter<'_>, name: &str, input: Json, arguments: &[Json]) -> Result<Json> {
     match (name, arguments) {
+        ("setpath", [Json::Array(path), value]) => return paths::set(&mut run.budget, input, path, value.clone()),
+        ("setpath", _) => return Err("Path must be specified as an array".into()),
+        ("delpaths", [Json::Array(path_list)]) => {
+            let path = |path: &Json| match path {
+                Json::Array(path) => Ok(path.to_vec()),
+                _ => Err(Stop::from("Path must be specified as an array")),
+            };
+            return paths::delete_paths(&mut run.budget, input, path_list.iter().map(path).collect::<Result<_>>()?);
+        }
+        ("delpaths", _) => return Err("Paths must be specified as an array".into()),
         ("now", _) => return Ok(Json::Number(run.now_ms as f64 / 1000.0)),
         ("input_line_number", _) => return Ok(Json::Number(run.line as f64)),
-        ("input_filename", _) => return Ok(run.file.clone().map_or(Json::Null, Json::Text)),
+        ("input_filename", _) => return Ok(run.file.clone().map_or(Json::Null, Json::from)),
         ("debug", _) => {
             run.stderr += &format!("[\"DEBUG:\",{}]\n", input.line());
-            return Ok(input.clone());
+            return Ok(input);
         }
         ("stderr", _) => {
             run.stderr += &input.line();
-            return Ok(input.clone());
+            return Ok(input);
         }
         ("halt", _) => return Err(Stop::Halt(0, None)),
         ("halt_error", [Json::Number(code)]) => {
             let text = match input {
                 Json::Null => None,
-                Json::Text(text) => Some(text.clone()),
+                Json::Text(text) => Some(text.to_string()),
                 other => Some(format!("{}\n", other.line())),
             };
             return Err(Stop::Halt(*code as u8, text));
         }
         _ => {}
     }
-    match input {
+    match &input {
         Json::Number(number) if NUMBER_FUNCTIONS.contains(&name) => call_on_number(name, *number, arguments),
         Json::Text(text) => call_on_string(name, text, arguments),
-        Json::Array(values) => call_on_array(name, values, arguments),
+        Json::Array(values) => call_on_array(&mut run.budget, name, values, arguments),
         other => call_on_any(name, other, arguments),
     }
 }

@@ -1,29 +1,35 @@
 //! JSON values for `jq`. Objects keep their key order, and numbers are printed as in jq 1.6.
 
-use indexmap::IndexMap;
+use super::shared::{Array, Object, Text};
 use std::cmp::Ordering;
 
-/// A JSON value.
+/// A JSON value. Cloning one takes constant time.
 #[derive(Clone, Debug, PartialEq)]
 #[allow(missing_docs, reason = "named after the JSON types")]
 pub(super) enum Json {
     Null,
     Bool(bool),
     Number(f64),
-    Text(String),
-    Array(Vec<Json>),
-    Object(IndexMap<String, Json>),
+    Text(Text),
+    Array(Array),
+    Object(Object),
 }
 
 impl From<&str> for Json {
     fn from(text: &str) -> Json {
-        Json::Text(text.to_owned())
+        Json::Text(text.into())
     }
 }
 
 impl From<String> for Json {
     fn from(text: String) -> Json {
-        Json::Text(text)
+        Json::Text(text.into())
+    }
+}
+
+impl From<Vec<Json>> for Json {
+    fn from(values: Vec<Json>) -> Json {
+        Json::Array(values.into())
     }
 }
 
@@ -87,13 +93,32 @@ impl Json {
         !matches!(self, Json::Null | Json::Bool(false))
     }
 
-    /// The approximate size, for the step limit.
-    pub(super) fn size(&self) -> usize {
+    /// The number of values in this one, including itself. Every 16 bytes of a string or key count as one more.
+    pub(super) fn size(&self) -> u64 {
+        1 + match self {
+            Json::Text(text) => text.size(),
+            Json::Array(values) => values.size(),
+            Json::Object(object) => object.size(),
+            _ => 0,
+        }
+    }
+
+    /// The number of elements or entries, or the size of a string's text.
+    pub(super) fn width(&self) -> u64 {
         match self {
-            Json::Text(text) => 1 + text.len() / 16,
-            Json::Array(values) => 1 + values.iter().map(Json::size).sum::<usize>(),
-            Json::Object(object) => 1 + object.values().map(Json::size).sum::<usize>(),
-            _ => 1,
+            Json::Text(text) => text.size(),
+            Json::Array(values) => values.len() as u64,
+            Json::Object(object) => object.len() as u64,
+            _ => 0,
+        }
+    }
+
+    /// At least the number of nested containers.
+    pub(super) fn depth(&self) -> usize {
+        match self {
+            Json::Array(values) => 1 + values.depth(),
+            Json::Object(object) => 1 + object.depth(),
+            _ => 0,
         }
     }
 
@@ -115,13 +140,10 @@ impl Json {
             // Any comparison with NaN yields `Less`.
             (Json::Number(a), Json::Number(b)) => a.partial_cmp(b).unwrap_or(Ordering::Less),
             (Json::Text(a), Json::Text(b)) => a.cmp(b),
-            (Json::Array(a), Json::Array(b)) => {
-                let unequal = a.iter().zip(b).map(|(a, b)| a.compare(b)).find(|o| o.is_ne());
-                unequal.unwrap_or_else(|| a.len().cmp(&b.len()))
-            }
+            (Json::Array(a), Json::Array(b)) => compare_lists(a, b),
             (Json::Object(a), Json::Object(b)) => {
-                let sorted = |object: &IndexMap<String, Json>| {
-                    let mut keys: Vec<String> = object.keys().cloned().collect();
+                let sorted = |object: &Object| {
+                    let mut keys: Vec<Text> = object.keys().cloned().collect();
                     keys.sort();
                     keys
                 };
@@ -175,7 +197,7 @@ impl Json {
                 end_parts(out, ']', values.is_empty(), style, depth);
             }
             Json::Object(object) => {
-                let mut entries: Vec<(&String, &Json)> = object.iter().collect();
+                let mut entries: Vec<(&Text, &Json)> = object.iter().collect();
                 if style.sorted {
                     entries.sort_by_key(|(key, _)| *key);
                 }
@@ -190,6 +212,12 @@ impl Json {
             }
         }
     }
+}
+
+/// Compares arrays or paths, element by element.
+pub(super) fn compare_lists(a: &[Json], b: &[Json]) -> Ordering {
+    let unequal = a.iter().zip(b).map(|(a, b)| a.compare(b)).find(|o| o.is_ne());
+    unequal.unwrap_or_else(|| a.len().cmp(&b.len()))
 }
 
 fn new_line(out: &mut String, style: Style, depth: usize) {

@@ -2,7 +2,8 @@
 
 use super::{
     json::Json,
-    run::{Interpreter, Scope, Stop},
+    run::{Interpreter, Scope, Stop, with_copies},
+    shared::{Text, VALUE_BYTES},
     tree::Filter,
 };
 use crate::{
@@ -22,7 +23,7 @@ fn compile(pattern: &Json, flags: &Json) -> Result<(Regex, bool)> {
     let Json::Text(pattern) = pattern else {
         return Err(format!("{} not a string or array", pattern.kind()).into());
     };
-    let letters = match flags {
+    let letters: &str = match flags {
         Json::Null => "",
         Json::Text(letters) => letters,
         other => return Err(format!("{} is not a string", other.describe()).into()),
@@ -75,7 +76,7 @@ pub(super) fn test(input: &Json, pattern: &Json, flags: &Json) -> Result<bool> {
 }
 
 fn object(entries: Vec<(&str, Json)>) -> Json {
-    Json::Object(entries.into_iter().map(|(key, value)| (key.to_owned(), value)).collect())
+    Json::Object(entries.into_iter().collect())
 }
 
 /// Implements `match`: returns one object per match.
@@ -85,17 +86,24 @@ fn object(entries: Vec<(&str, Json)>) -> Json {
 pub(super) fn matches(input: &Json, pattern: &Json, flags: &Json) -> Result<Vec<Json>> {
     let (regex, results) = search(input, pattern, flags)?;
     let text = text_of(input)?;
+    // Each offset is counted from the previous one, which is nearby.
+    let previous = std::cell::Cell::new((0, 0));
+    let offset = |at: usize| {
+        let (from, offset) = previous.get();
+        let offset =
+            if at >= from { offset + text[from..at].chars().count() } else { offset - text[at..from].chars().count() };
+        previous.set((at, offset));
+        offset
+    };
     let span = |range: Option<std::ops::Range<usize>>| match range {
-        Some(range) => (
-            Json::from(text[..range.start].chars().count()),
-            Json::from(text[range.clone()].chars().count()),
-            Json::from(&text[range]),
-        ),
+        Some(range) => {
+            (Json::from(offset(range.start)), Json::from(text[range.clone()].chars().count()), Json::from(&text[range]))
+        }
         None => (Json::Number(-1.0), Json::Number(0.0), Json::Null),
     };
     let capture = |(found, at): (&Match, usize)| {
         let (offset, length, string) = span(found.group(at));
-        let name = regex.names()[at - 1].clone().map_or(Json::Null, Json::Text);
+        let name = regex.names()[at - 1].clone().map_or(Json::Null, Json::from);
         // As in jq, an unmatched group lists `string` before `length`.
         match string {
             Json::Null => object(vec![("offset", offset), ("string", string), ("length", length), ("name", name)]),
@@ -123,7 +131,7 @@ pub(super) fn substitute<'p>(
 ) -> Result<Vec<Json>> {
     let (regex, results) = search(input, pattern, flags)?;
     let text = text_of(input)?;
-    let (mut texts, mut copied) = (vec![String::new()], 0);
+    let (mut texts, mut copied) = (vec![Text::from("")], 0);
     for found in &results {
         let range = found.range();
         let groups = regex.names().iter().enumerate().filter_map(|(at, name)| {
@@ -131,19 +139,23 @@ pub(super) fn substitute<'p>(
             name.clone().map(|name| (name, value))
         });
         let mut next = Vec::new();
-        for value in run.eval_all(new, bindings, &Json::Object(groups.collect()))? {
-            for before in &texts {
-                let before = format!("{before}{}", &text[copied..range.start]);
+        for (value, texts) in with_copies(run.eval_all(new, bindings, &Json::Object(groups.collect()))?, texts) {
+            for mut before in texts {
+                let copy = if before.is_shared() { before.size() } else { 0 };
+                run.budget.charge(copy + (range.start - copied) as u64 / VALUE_BYTES + value.size())?;
+                before.push_str(&text[copied..range.start]);
                 let Json::Text(value) = &value else {
                     return Err(
                         format!("{} and {} cannot be added", Json::Text(before).describe(), value.describe()).into()
                     );
                 };
-                run.charge(before.len() / 16)?;
-                next.push(before + value);
+                before.push_str(value);
+                next.push(before);
             }
         }
         (texts, copied) = (next, range.end);
     }
-    Ok(texts.into_iter().map(|before| Json::Text(before + &text[copied..])).collect())
+    run.budget.charge(texts.len() as u64 * ((text.len() - copied) as u64 / VALUE_BYTES))?;
+    texts.iter_mut().for_each(|before| before.push_str(&text[copied..]));
+    Ok(texts.into_iter().map(Json::Text).collect())
 }

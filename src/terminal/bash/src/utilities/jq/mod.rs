@@ -1,11 +1,13 @@
 //! `jq`, compatible with version 1.6. The filter is compiled before any input is read, and results are streamed.
 
+mod budget;
 mod cost;
 mod dates;
 mod formats;
 mod functions;
 mod json;
 mod matching;
+mod operators;
 mod options;
 mod parse;
 mod paths;
@@ -13,6 +15,7 @@ mod predicate;
 mod prelude;
 mod reader;
 mod run;
+mod shared;
 #[cfg(test)]
 mod tests;
 mod tree;
@@ -82,13 +85,17 @@ impl Jq {
         run.inputs = std::mem::take(&mut self.buffered).into();
         (run.file, run.line) = (self.file.clone(), self.line);
         let scope = variables.iter().fold(Scope::default(), |scope, (name, value)| scope.set(name, value.clone()));
-        let scope = scope.set("ARGS", options.args_object());
+        let arguments = options.args_object();
+        let arguments_size = arguments.size();
+        let scope = scope.set("ARGS", arguments);
         let mut next = value.or_else(|| run.input());
         let mut halted = None;
         while let Some(value) = next {
+            run.budget.begin(value.size() + arguments_size);
             let item = Item { value, location: ValuePath::Untracked };
             let last = &mut self.last;
-            let outcome = run.run(&program.main, &scope, item, &mut |_, item| {
+            let outcome = run.run(&program.main, &scope, item, &mut |run, item| {
+                run.budget.charge(item.value.size())?;
                 print(io, &options, &item.value);
                 *last = Some(item.value);
                 Ok(())
@@ -179,7 +186,7 @@ impl Filter for Jq {
         for ((name, _, is_json), text) in std::mem::take(&mut self.options.files).into_iter().zip(texts) {
             let json_error = |reason| Failure::new(2, format!("Bad JSON in --slurpfile {name}: {reason}"));
             let value =
-                if is_json { Json::Array(Reader::parse_all(&text).map_err(json_error)?) } else { Json::Text(text) };
+                if is_json { Json::from(Reader::parse_all(&text).map_err(json_error)?) } else { Json::from(text) };
             self.options.variables.push((name, value));
         }
         let names: Vec<String> = self.options.variables.iter().map(|(name, _)| name.clone()).collect();
@@ -234,10 +241,10 @@ impl Filter for Jq {
             (_, true) => self.apply(io, Some(Json::Null)),
             (true, _) if self.options.has('R') => {
                 let text = std::mem::take(&mut self.text);
-                self.apply(io, Some(Json::Text(text)))
+                self.apply(io, Some(Json::from(text)))
             }
             (true, _) => {
-                let slurped = Json::Array(std::mem::take(&mut self.buffered));
+                let slurped = Json::from(std::mem::take(&mut self.buffered));
                 self.apply(io, Some(slurped))
             }
             _ if self.buffered.is_empty() => None,

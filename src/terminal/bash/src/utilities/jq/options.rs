@@ -134,8 +134,8 @@ impl Options {
     /// The value of `$ARGS`.
     pub(super) fn args_object(&self) -> Json {
         let named = Json::Object(self.variables.iter().cloned().collect());
-        let entries = [("positional", Json::Array(self.positional.clone())), ("named", named)];
-        Json::Object(entries.into_iter().map(|(key, value)| (key.to_owned(), value)).collect())
+        let entries = [("positional", Json::from(self.positional.clone())), ("named", named)];
+        Json::Object(entries.into_iter().collect())
     }
 }
 

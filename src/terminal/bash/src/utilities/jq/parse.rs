@@ -632,7 +632,7 @@ impl<'a> Parser<'a> {
         }
         let last = plain(&mut raw)?;
         if pieces.is_empty() {
-            return Ok(Filter::Literal(Json::Text(last)));
+            return Ok(Filter::Literal(Json::from(last)));
         }
         pieces.push(StringPart::Plain(last));
         Ok(Filter::Text(pieces, format.to_owned()))

@@ -1,23 +1,29 @@
 //! Path expressions in `jq`: `del(.a)`, `.a.b = 1`, `.[] |= …`. A computed value has no path, so using it as one is an error.
 
 use super::{
+    budget::Budget,
     cost, functions,
-    json::Json,
-    run::{Interpreter, Item, Scope, Stop, ValuePath},
+    json::{Json, compare_lists},
+    operators,
+    run::{Interpreter, Item, Scope, Stop, ValuePath, with_copies},
+    shared::{Array, Object, Text},
     tree::Filter,
 };
+use ottla_collections::OrderedSet;
 
 type Result<T> = std::result::Result<T, Stop>;
 
-/// The largest array index that can be assigned.
+/// The largest index to which an assignment pads an array.
 const MAX_LENGTH: usize = 100_000;
+/// The size that one step skips in a string, or closes up in a container after a deletion.
+const SCANNED_PER_STEP: u64 = 32;
 
 fn error<T>(message: String) -> Result<T> {
     Err(Stop::from(message))
 }
 
 /// Resolves the bounds of a `{start, end}` slice.
-fn bounds(key: &indexmap::IndexMap<String, Json>, length: usize) -> Result<(usize, usize)> {
+fn bounds(key: &Object, length: usize) -> Result<(usize, usize)> {
     let bound = |name: &str, default: usize, up: bool| match key.get(name) {
         None | Some(Json::Null) => Ok(default),
         Some(Json::Number(at)) => {
@@ -40,7 +46,10 @@ fn resolve_index(at: f64, length: usize) -> Option<usize> {
 ///
 /// # Errors
 /// Fails if the value cannot be indexed with this key.
-pub(super) fn index(target: &Json, key: &Json) -> Result<Json> {
+pub(super) fn index(budget: &mut Budget, target: &Json, key: &Json) -> Result<Json> {
+    if key.size() > 1 {
+        budget.charge_copies(key.size())?;
+    }
     match (target, key) {
         (Json::Object(object), Json::Text(key)) => Ok(object.get(key).cloned().unwrap_or(Json::Null)),
         (Json::Array(values), Json::Number(at)) => {
@@ -48,13 +57,19 @@ pub(super) fn index(target: &Json, key: &Json) -> Result<Json> {
         }
         (Json::Array(values), Json::Object(key)) => {
             let (start, end) = bounds(key, values.len())?;
-            Ok(Json::Array(values[start..end].to_vec()))
+            budget.charge_copies((end - start) as u64)?;
+            Ok(Json::from(values[start..end].to_vec()))
         }
         (Json::Text(text), Json::Object(key)) => {
             let (start, end) = bounds(key, text.chars().count())?;
-            Ok(Json::Text(text.chars().skip(start).take(end - start).collect()))
+            let part = Json::from(text.chars().skip(start).take(end - start).collect::<String>());
+            budget.charge(text.size() / SCANNED_PER_STEP + part.width())?;
+            Ok(part)
         }
-        (Json::Array(values), Json::Array(part)) => Ok(functions::indices_of(values, part)),
+        (Json::Array(values), Json::Array(part)) => {
+            budget.charge_copies(values.size())?;
+            Ok(functions::indices_of(values, part))
+        }
         (Json::Null, Json::Text(_) | Json::Number(_) | Json::Object(_) | Json::Null) => Ok(Json::Null),
         (target, Json::Text(key)) => error(format!("Cannot index {} with string \"{key}\"", target.kind())),
         (target, key) => error(format!("Cannot index {} with {}", target.kind(), key.kind())),
@@ -65,7 +80,7 @@ pub(super) fn index(target: &Json, key: &Json) -> Result<Json> {
 ///
 /// # Errors
 /// Fails if the key is invalid, or a path is required and the item has none.
-pub(super) fn index_item(item: Item, key: &Json) -> Result<Item> {
+pub(super) fn index_item(budget: &mut Budget, item: Item, key: &Json) -> Result<Item> {
     let location = match item.location {
         ValuePath::Untracked => ValuePath::Untracked,
         ValuePath::At(mut path) => {
@@ -73,32 +88,41 @@ pub(super) fn index_item(item: Item, key: &Json) -> Result<Item> {
             ValuePath::At(path)
         }
         ValuePath::Computed => {
+            budget.charge(key.size() + item.value.size())?;
             let (key, value) = (key.line(), item.value.line());
             return error(format!("Invalid path expression near attempt to access element {key} of {value}"));
         }
     };
-    Ok(Item { value: index(&item.value, key)?, location })
+    Ok(Item { value: index(budget, &item.value, key)?, location })
 }
 
 /// The elements of an array or object.
 ///
 /// # Errors
 /// Fails if the value is not iterable, or a path is required and the item has none.
-pub(super) fn parts(item: Item) -> Result<Vec<Item>> {
-    let (keys, values): (Vec<Json>, Vec<Json>) = match item.value {
-        Json::Array(values) => (0..values.len()).map(Json::from).zip(values).unzip(),
-        Json::Object(object) => object.into_iter().map(|(key, value)| (Json::Text(key), value)).unzip(),
-        other => return error(format!("Cannot iterate over {}", other.describe())),
-    };
+pub(super) fn parts<'i>(
+    budget: &mut Budget,
+    item: &'i Item,
+) -> Result<impl DoubleEndedIterator<Item = Item> + use<'i>> {
+    if !matches!(item.value, Json::Array(_) | Json::Object(_)) {
+        budget.charge(item.value.size())?;
+        return error(format!("Cannot iterate over {}", item.value.describe()));
+    }
+    let entries = (0..item.value.width() as usize).filter_map(|at| match &item.value {
+        Json::Array(values) => Some((Json::from(at), values.get(at)?.clone())),
+        Json::Object(object) => object.get_index(at).map(|(key, value)| (Json::Text(key.clone()), value.clone())),
+        _ => None,
+    });
     if item.location == ValuePath::Computed {
-        let value = Json::Array(values).line();
+        budget.charge(item.value.size())?;
+        let value = Json::Array(entries.map(|(_, value)| value).collect()).line();
         return error(format!("Invalid path expression near attempt to iterate through {value}"));
     }
     let location = |key: Json| match &item.location {
         ValuePath::At(path) => ValuePath::At(path.iter().cloned().chain([key]).collect()),
         other => other.clone(),
     };
-    Ok(keys.into_iter().zip(values).map(|(key, value)| Item { value, location: location(key) }).collect())
+    Ok(entries.map(move |(key, value)| Item { value, location: location(key) }))
 }
 
 /// Evaluates a filter as a path expression and returns the paths.
@@ -115,11 +139,14 @@ pub(super) fn paths<'p>(
     run.run(filter, bindings, Item { value: input.clone(), location: ValuePath::At(Vec::new()) }, &mut |run, item| {
         match item.location {
             ValuePath::At(path) => {
-                run.charge(path.len())?;
+                run.budget.charge(path.len() as u64)?;
                 results.push(path);
                 Ok(())
             }
-            _ => error(format!("Invalid path expression with result {}", item.value.line())),
+            _ => {
+                run.budget.charge(item.value.size())?;
+                error(format!("Invalid path expression with result {}", item.value.line()))
+            }
         }
     })?;
     Ok(results)
@@ -129,49 +156,81 @@ pub(super) fn paths<'p>(
 ///
 /// # Errors
 /// Fails if a value along the path cannot be indexed.
-pub(super) fn get(value: &Json, path: &[Json]) -> Result<Json> {
-    path.iter()
-        .try_fold(value.clone(), |value, key| if value == Json::Null { Ok(Json::Null) } else { index(&value, key) })
+pub(super) fn get(budget: &mut Budget, value: &Json, path: &[Json]) -> Result<Json> {
+    budget.charge_copies(path.len() as u64)?;
+    let step = |value, key| if value == Json::Null { Ok(Json::Null) } else { index(budget, &value, key) };
+    path.iter().try_fold(value.clone(), step)
+}
+
+/// Whether `part`, which was read at `keys`, is stored there and could change in place once its container lets go of it.
+fn is_worth_releasing(part: &Json, keys: &[Json]) -> bool {
+    part.width() > 0 && keys.iter().all(|key| matches!(key, Json::Text(_) | Json::Number(_)))
+}
+
+/// Splits off the value at a path, so that it can change in place. The caller has to set or delete that path in the rest.
+fn take(budget: &mut Budget, value: Json, path: &[Json]) -> Result<(Json, Json)> {
+    let part = get(budget, &value, path)?;
+    let rest = if is_worth_releasing(&part, path) { set(budget, value, path, Json::Null)? } else { value };
+    Ok((rest, part))
 }
 
 /// Sets the value at a path.
 ///
 /// # Errors
 /// Fails if the path is invalid for this value.
-pub(super) fn set(value: Json, path: &[Json], new: Json) -> Result<Json> {
-    let Some((key, rest)) = path.split_first() else { return Ok(new) };
-    let part = set(index(&value, key)?, rest, new)?;
-    match (value, key) {
-        (Json::Null, Json::Text(_)) => set_in(Json::Object(indexmap::IndexMap::new()), key, part),
-        (Json::Null, _) => set_in(Json::Array(Vec::new()), key, part),
-        (value, _) => set_in(value, key, part),
+pub(super) fn set(budget: &mut Budget, mut value: Json, path: &[Json], new: Json) -> Result<Json> {
+    budget.check(new.size(), path.len() + new.depth())?;
+    let mut parents = Vec::new();
+    for key in path {
+        let part = index(budget, &value, key)?;
+        if is_worth_releasing(&part, std::slice::from_ref(key)) {
+            value = set_in(budget, value, key, Json::Null)?;
+        }
+        parents.push(std::mem::replace(&mut value, part));
     }
+    parents.into_iter().zip(path).try_rfold(new, |part, (parent, key)| set_in(budget, parent, key, part))
 }
 
-fn set_in(value: Json, key: &Json, new: Json) -> Result<Json> {
+fn set_in(budget: &mut Budget, value: Json, key: &Json, new: Json) -> Result<Json> {
+    budget.charge_change(&value)?;
+    let value = match (value, key) {
+        (Json::Null, Json::Text(_)) => Json::Object(Object::default()),
+        (Json::Null, _) => Json::Array(Array::default()),
+        (value, _) => value,
+    };
     match (value, key) {
         (Json::Object(mut object), Json::Text(key)) => {
+            budget.charge(0)?;
             object.insert(key.clone(), new);
             Ok(Json::Object(object))
         }
         (Json::Array(mut values), Json::Number(at)) => {
             let at = resolve_index(*at, values.len()).ok_or("Out of bounds negative array index")?;
-            if at > MAX_LENGTH {
+            if at > MAX_LENGTH.max(values.len()) {
                 return error("Array index too large".to_owned());
             }
-            values.resize(values.len().max(at + 1), Json::Null);
-            values[at] = new;
+            budget.charge_copies(at.saturating_sub(values.len()) as u64)?;
+            values.set(at, new);
             Ok(Json::Array(values))
         }
-        (Json::Array(mut values), Json::Object(key)) => {
+        (Json::Array(values), Json::Object(key)) => {
             let (start, end) = bounds(key, values.len())?;
             let Json::Array(new) = new else {
                 return error("A slice of an array can only be assigned another array".to_owned());
             };
-            values.splice(start..end, new);
-            Ok(Json::Array(values))
+            budget.charge_copies((values.len() + new.len()) as u64)?;
+            Ok(Json::from([&values[..start], &new[..], &values[end..]].concat()))
         }
         (value, key) => error(format!("Cannot update field at {} index of {}", key.kind(), value.kind())),
+    }
+}
+
+/// Whether deleting `first` and then `second` is the same as deleting both from their container in one pass.
+fn are_siblings(first: &[Json], second: &[Json]) -> bool {
+    match (first.split_last(), second.split_last()) {
+        (Some((Json::Text(_), a)), Some((Json::Text(_), b))) => a == b,
+        (Some((Json::Number(i), a)), Some((Json::Number(j), b))) => a == b && *j >= 0.0 && i.floor() > j.floor(),
+        _ => false,
     }
 }
 
@@ -179,32 +238,37 @@ fn set_in(value: Json, key: &Json, new: Json) -> Result<Json> {
 ///
 /// # Errors
 /// Fails if a path is invalid.
-pub(super) fn delete_paths(mut value: Json, mut paths: Vec<Vec<Json>>) -> Result<Json> {
+pub(super) fn delete_paths(budget: &mut Budget, mut value: Json, mut paths: Vec<Vec<Json>>) -> Result<Json> {
     // Delete from the end, so that earlier indices stay valid.
-    paths.sort_by(|a, b| Json::Array(b.clone()).compare(&Json::Array(a.clone())));
-    for path in paths {
-        let Some((key, parent)) = path.split_last() else { return Ok(Json::Null) };
-        let rest = match (get(&value, parent)?, key) {
+    paths.sort_by(|a, b| compare_lists(b, a));
+    for siblings in paths.chunk_by(|a, b| are_siblings(a, b)) {
+        let Some((first, parent)) = siblings[0].split_last() else { return Ok(Json::Null) };
+        let keys = siblings.iter().filter_map(|path| path.last());
+        let container;
+        (value, container) = take(budget, value, parent)?;
+        budget.charge_change(&container)?;
+        budget.charge(container.width() / SCANNED_PER_STEP)?;
+        let rest = match (container, first) {
             (Json::Null, _) => continue,
-            (Json::Object(mut object), Json::Text(key)) => {
-                object.shift_remove(key);
-                Json::Object(object)
+            (Json::Object(object), Json::Text(_)) => {
+                let keys: OrderedSet<&Text> =
+                    keys.filter_map(|key| if let Json::Text(key) = key { Some(key) } else { None }).collect();
+                let mut entries = object.into_inner();
+                entries.retain(|key, _| !keys.contains(&key));
+                Json::Object(entries.into())
             }
-            (Json::Array(mut values), Json::Number(at)) => {
-                if let Some(at) = resolve_index(*at, values.len()).filter(|at| *at < values.len()) {
-                    values.remove(at);
-                }
-                Json::Array(values)
+            (Json::Array(values), Json::Number(_)) => {
+                let length = values.len();
+                let resolve = |key: &Json| if let Json::Number(at) = key { resolve_index(*at, length) } else { None };
+                let mut deleted = keys.rev().filter_map(resolve).peekable();
+                let values = values.into_inner().into_iter().enumerate();
+                Json::Array(values.filter(|(at, _)| deleted.next_if_eq(at).is_none()).map(|(_, value)| value).collect())
             }
-            (Json::Array(mut values), Json::Object(key)) => {
-                let (start, end) = bounds(key, values.len())?;
-                values.drain(start..end);
-                Json::Array(values)
-            }
+            (values @ Json::Array(_), Json::Object(_)) => set_in(budget, values, first, Json::Array(Array::default()))?,
             (Json::Object(_), key) => return error(format!("Cannot delete field at object index of {}", key.kind())),
             (other, key) => return error(format!("Cannot delete field at {} index of {}", key.kind(), other.kind())),
         };
-        value = set(value, parent, rest)?;
+        value = set(budget, value, parent, rest)?;
     }
     Ok(value)
 }
@@ -219,42 +283,52 @@ pub(super) fn update<'p>(
     target: &'p Filter,
     new: &'p Filter,
     bindings: &Scope<'p>,
-    input: &Json,
+    input: Json,
 ) -> Result<Vec<Json>> {
     if operator == "|=" {
-        let mut value = input.clone();
-        for path in paths(run, target, bindings, input)? {
-            run.meter(|| cost::copy(&value))?;
-            let old = get(&value, &path)?;
-            value = match run.eval_all(new, bindings, &old)?.into_iter().next() {
-                Some(new) => set(value, &path, new)?,
-                None => delete_paths(value, vec![path])?,
-            };
-        }
-        return Ok(vec![value]);
+        return Ok(vec![modify(run, target, new, bindings, input)?]);
     }
+    let sign = operator.strip_suffix('=').unwrap_or_default();
     let mut results = Vec::new();
-    for right in run.eval_all(new, bindings, input)? {
-        let mut value = input.clone();
-        for path in paths(run, target, bindings, input)? {
-            let old = get(&value, &path)?;
-            run.meter(|| {
-                cost::binary(operator.trim_end_matches('='), &old, &right).saturating_add(cost::copy(&value))
-            })?;
-            let new = match operator.strip_suffix('=').unwrap_or_default() {
-                "" => right.clone(),
-                "//" => {
-                    if old.is_true() {
-                        old
-                    } else {
-                        right.clone()
-                    }
-                }
-                sign => functions::binary(sign, &old, &right)?,
+    for (right, mut value) in with_copies(run.eval_all(new, bindings, &input)?, input) {
+        for path in paths(run, target, bindings, &value)? {
+            let budget = &mut run.budget;
+            let (rest, old) = take(budget, value, &path)?;
+            budget.meter(|| cost::binary(sign, &old, &right).saturating_add(rest.size()))?;
+            let new = match sign {
+                "//" if old.is_true() => old,
+                "" | "//" => right.clone(),
+                sign => operators::binary(budget, sign, old, &right)?,
             };
-            value = set(value, &path, new)?;
+            value = set(budget, rest, &path, new)?;
         }
         results.push(value);
     }
     Ok(results)
+}
+
+/// Applies `|=`. A path for which `new` has no result is deleted.
+fn modify<'p>(
+    run: &mut Interpreter<'p>,
+    target: &'p Filter,
+    new: &'p Filter,
+    bindings: &Scope<'p>,
+    mut value: Json,
+) -> Result<Json> {
+    // `.[]` visits each key of an object once, so all deletions can wait for one pass at the end.
+    let defers = matches!((&value, target), (Json::Object(_), Filter::Iterate(inner)) if **inner == Filter::Identity);
+    let mut deleted = Vec::new();
+    for path in paths(run, target, bindings, &value)? {
+        run.budget.meter(|| value.size())?;
+        let (rest, old) = take(&mut run.budget, value, &path)?;
+        value = match run.eval_owned(new, bindings, old)?.into_iter().next() {
+            Some(new) => set(&mut run.budget, rest, &path, new)?,
+            None if defers => {
+                deleted.push(path);
+                rest
+            }
+            None => delete_paths(&mut run.budget, rest, vec![path])?,
+        };
+    }
+    delete_paths(&mut run.budget, value, deleted)
 }

@@ -41,7 +41,8 @@ impl JqPredicate {
     pub fn evaluate(&self, text: &str) -> Result<(bool, u64), String> {
         let Ok(Ok([value])) = Reader::parse_all(text).map(<[Json; 1]>::try_from) else { return Ok((false, 0)) };
         let mut run = Interpreter::new(&self.program, Json::Null, self.now_ms);
-        run.work = Some(0);
+        run.budget.begin(value.size());
+        run.budget.work = Some(0);
         let mut is_match = false;
         let item = Item { value, location: ValuePath::Untracked };
         let outcome = run.run(&self.program.main, &Scope::default(), item, &mut |_, item| {
@@ -50,7 +51,7 @@ impl JqPredicate {
         });
         match outcome {
             Err(Stop::Fatal(message)) => Err(message.to_owned()),
-            _ => Ok((is_match, run.work.unwrap_or(0))),
+            _ => Ok((is_match, run.budget.work.unwrap_or(0))),
         }
     }
 }

@@ -79,7 +79,7 @@ scan(re): scan(re; null)
 scan(re; flags): match(re; "g" + flags) | if .captures | length > 0 then [.captures[].string] else .string end
 select(f): if f then . else empty end
 sort: sort_by(.)
-split(re; flags): . as $in | [foreach ([match(re; flags + "g")][], null) as $m ({at: 0}; if $m == null then .text = $in[.at:] else .text = $in[.at:$m.offset] | .at = $m.offset + $m.length end; .text)]
+split(re; flags): [match(re; flags + "g")] as $all | explode as $in | [foreach ($all[], null) as $m ({at: 0}; if $m == null then .text = $in[.at:] else .text = $in[.at:$m.offset] | .at = $m.offset + $m.length end; .text | implode)]
 splits(re): splits(re; null)
 splits(re; flags): split(re; flags) | .[]
 strings: select(type == "string")

@@ -1,9 +1,11 @@
 //! An incremental JSON parser. It emits each value as soon as it is complete, limits nesting, and reports error positions as jq
 //! does.
 
-use super::json::Json;
+use super::{
+    json::Json,
+    shared::{Entries, Text},
+};
 use crate::utilities::float;
-use indexmap::IndexMap;
 
 /// The maximum nesting depth.
 const MAX_DEPTH: usize = 256;
@@ -12,9 +14,9 @@ const MAX_DEPTH: usize = 256;
 #[derive(Clone, Debug)]
 enum Part {
     Array(Vec<Json>),
-    Object(IndexMap<String, Json>),
+    Object(Entries),
     /// A key that is waiting for its value.
-    Key(String),
+    Key(Text),
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -100,7 +102,7 @@ impl Reader {
             (State::Text, '"') => {
                 self.state = State::Plain;
                 let text = unescaped(&std::mem::take(&mut self.token))?;
-                self.value(Json::Text(text))
+                self.value(Json::from(text))
             }
             (State::Text, c) => {
                 self.token.push(c);
@@ -165,7 +167,7 @@ impl Reader {
                 self.parts.push(if punctuation == '[' {
                     Part::Array(Vec::new())
                 } else {
-                    Part::Object(IndexMap::new())
+                    Part::Object(Entries::new())
                 });
             }
             ':' => match (self.parts.last(), self.next.take()) {
@@ -185,7 +187,7 @@ impl Reader {
                     return Err("Expected another array element");
                 }
                 values.extend(next);
-                self.next = Some(Json::Array(values));
+                self.next = Some(Json::from(values));
             }
             _ => {
                 match self.next.take() {
@@ -199,7 +201,7 @@ impl Reader {
                     },
                 }
                 let Some(Part::Object(object)) = self.parts.pop() else { return Err("Unmatched '}'") };
-                self.next = Some(Json::Object(object));
+                self.next = Some(Json::Object(object.into()));
             }
         }
         Ok(())

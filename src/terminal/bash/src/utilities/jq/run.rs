@@ -1,18 +1,16 @@
 //! The `jq` interpreter. It streams results to a callback and bounds the work per input value.
 
 use super::{
+    budget::Budget,
     cost, formats, functions,
     json::Json,
-    paths,
+    operators, paths,
+    shared::{Object, VALUE_BYTES},
     tree::{Filter, Function, Pattern, Program, StringPart},
 };
 use crate::messages::msg;
 use std::{collections::VecDeque, rc::Rc};
 
-/// The step limit per input value. Constructed values are charged by size.
-const MAX_STEPS: u64 = 2_000_000;
-/// The limit of [`Interpreter::work`].
-const MAX_WORK: u64 = 10_000_000;
 /// The maximum evaluation depth.
 const MAX_DEPTH: u32 = if cfg!(debug_assertions) { 120 } else { 500 };
 
@@ -36,12 +34,18 @@ pub(super) struct Item {
     pub location: ValuePath,
 }
 
-impl Item {
-    /// Creates an item for a value computed from this one. The new item has no path.
+impl ValuePath {
+    /// Creates an item for a value computed from the one at this path. The new item has no path.
     pub(super) fn derived(&self, value: Json) -> Item {
-        let location = if self.location == ValuePath::Untracked { ValuePath::Untracked } else { ValuePath::Computed };
+        let location = if *self == ValuePath::Untracked { ValuePath::Untracked } else { ValuePath::Computed };
         Item { value, location }
     }
+}
+
+/// Pairs each value with a copy of `input`. The last gets the original, which can then change in place.
+pub(super) fn with_copies<T, I: Clone>(values: Vec<T>, input: I) -> impl Iterator<Item = (T, I)> {
+    let copies = std::iter::repeat_n(input, values.len());
+    values.into_iter().zip(copies)
 }
 
 /// The reason that evaluation stopped.
@@ -61,7 +65,7 @@ pub(super) enum Stop {
 
 impl From<String> for Stop {
     fn from(message: String) -> Stop {
-        Stop::Error(Json::Text(message))
+        Stop::Error(Json::from(message))
     }
 }
 
@@ -126,9 +130,7 @@ impl<'p> Scope<'p> {
 /// The interpreter's work counters, inputs and environment.
 pub(super) struct Interpreter<'p> {
     program: &'p Program,
-    steps: u64,
-    /// The steps so far plus the estimated cost of other work, or `None` if metering is off. `input` does not reset this count.
-    pub(super) work: Option<u64>,
+    pub budget: Budget,
     depth: u32,
     labels: u64,
     /// The values available to `input`.
@@ -151,8 +153,7 @@ impl<'p> Interpreter<'p> {
         let (inputs, stderr) = (VecDeque::new(), String::new());
         Interpreter {
             program,
-            steps: 0,
-            work: None,
+            budget: Budget::default(),
             depth: 0,
             labels: 0,
             inputs,
@@ -164,24 +165,6 @@ impl<'p> Interpreter<'p> {
         }
     }
 
-    /// Charges work against the step limit.
-    ///
-    /// # Errors
-    /// Fails if the limit is exceeded.
-    pub(super) fn charge(&mut self, steps: usize) -> EvalResult {
-        self.meter(|| steps as u64 + 1)?;
-        self.steps += steps as u64 + 1;
-        if self.steps > MAX_STEPS { Err(Stop::Fatal(msg!(unsupported_jq_work))) } else { Ok(()) }
-    }
-
-    /// Charges the estimated cost of an operation in advance, if metering is on. The `jq` command is not metered, because
-    /// replaying a saved run requires it to hit its limit at the same point.
-    pub(super) fn meter(&mut self, estimate: impl FnOnce() -> u64) -> EvalResult {
-        let Some(work) = &mut self.work else { return Ok(()) };
-        *work = work.saturating_add(estimate());
-        if *work > MAX_WORK { Err(Stop::Fatal(msg!(unsupported_jq_work))) } else { Ok(()) }
-    }
-
     /// Allocates a unique label for `break`.
     pub(super) fn label(&mut self) -> u64 {
         self.labels += 1;
@@ -190,8 +173,7 @@ impl<'p> Interpreter<'p> {
 
     /// Takes the next input value and resets the step count.
     pub(super) fn input(&mut self) -> Option<Json> {
-        self.steps = 0;
-        self.inputs.pop_front()
+        self.inputs.pop_front().inspect(|value| self.budget.add_input(value))
     }
 
     /// Runs a filter and collects all its results.
@@ -204,10 +186,24 @@ impl<'p> Interpreter<'p> {
         bindings: &Scope<'p>,
         input: &Json,
     ) -> Result<Vec<Json>, Stop> {
-        let mut results = Vec::new();
-        let item = Item { value: input.clone(), location: ValuePath::Untracked };
+        self.eval_owned(filter, bindings, input.clone())
+    }
+
+    /// Like [`Interpreter::eval_all`], but the filter can change its input in place.
+    ///
+    /// # Errors
+    /// Returns an error if the filter fails.
+    pub(super) fn eval_owned(
+        &mut self,
+        filter: &'p Filter,
+        bindings: &Scope<'p>,
+        input: Json,
+    ) -> Result<Vec<Json>, Stop> {
+        let (mut results, mut size) = (Vec::new(), 0);
+        let item = Item { value: input, location: ValuePath::Untracked };
         self.run(filter, bindings, item, &mut |run, item| {
-            run.charge(item.value.size())?;
+            size += item.value.size();
+            run.budget.check(size, item.value.depth())?;
             results.push(item.value);
             Ok(())
         })?;
@@ -225,8 +221,9 @@ impl<'p> Interpreter<'p> {
         input: Item,
         out: Emit<'_, 'p>,
     ) -> EvalResult {
-        self.charge(0)?;
-        self.meter(|| cost::copy(&input.value))?;
+        self.budget.charge(0)?;
+        self.budget.meter(|| input.value.size())?;
+        self.budget.check(input.value.size(), input.value.depth())?;
         self.depth += 1;
         let outcome = match self.depth > MAX_DEPTH {
             true => Err(Stop::Fatal(msg!(unsupported_recursion))),
@@ -235,8 +232,8 @@ impl<'p> Interpreter<'p> {
         self.depth -= 1;
         // Reaching the regex backtracking limit is expensive. Make it fatal, so that `try` or the next input cannot repeat the
         // search.
-        if self.work.is_some()
-            && matches!(&outcome, Err(Stop::Error(Json::Text(reason))) if reason == msg!(unsupported_regex_work))
+        if self.budget.work.is_some()
+            && matches!(&outcome, Err(Stop::Error(Json::Text(reason))) if &**reason == msg!(unsupported_regex_work))
         {
             return Err(Stop::Fatal(msg!(unsupported_jq_work)));
         }
@@ -279,9 +276,9 @@ impl<'p> Interpreter<'p> {
     }
 
     fn compute(&mut self, filter: &'p Filter, bindings: &Scope<'p>, input: Item, out: Emit<'_, 'p>) -> EvalResult {
-        for value in self.construct_values(filter, bindings, &input.value)? {
-            self.charge(value.size())?;
-            out(self, input.derived(value))?;
+        for value in self.construct_values(filter, bindings, input.value)? {
+            self.budget.charge(0)?;
+            out(self, input.location.derived(value))?;
         }
         Ok(())
     }
@@ -294,10 +291,10 @@ impl<'p> Interpreter<'p> {
         input: Item,
         out: Emit<'_, 'p>,
     ) -> EvalResult {
-        for key in self.eval_all(key, bindings, &input.value)? {
-            self.run(target, bindings, input.clone(), &mut |run, item| {
-                run.meter(|| cost::binary("[]", &item.value, &key))?;
-                let item = paths::index_item(item, &key)?;
+        for (key, input) in with_copies(self.eval_all(key, bindings, &input.value)?, input) {
+            self.run(target, bindings, input, &mut |run, item| {
+                run.budget.meter(|| cost::binary("[]", &item.value, &key))?;
+                let item = paths::index_item(&mut run.budget, item, &key)?;
                 out(run, item)
             })?;
         }
@@ -316,15 +313,18 @@ impl<'p> Interpreter<'p> {
             Some(filter) => Ok::<_, Stop>(self.eval_all(filter, bindings, &input.value)?.pop().unwrap_or(Json::Null)),
             None => Ok(Json::Null),
         };
-        let key = [("start".to_owned(), bound(from)?), ("end".to_owned(), bound(to)?)];
+        let key = [("start", bound(from)?), ("end", bound(to)?)];
         let key = Json::Object(key.into_iter().collect());
-        self.run(target, bindings, input, &mut |run, item| out(run, paths::index_item(item, &key)?))
+        self.run(target, bindings, input, &mut |run, item| {
+            let item = paths::index_item(&mut run.budget, item, &key)?;
+            out(run, item)
+        })
     }
 
     fn iterate(&mut self, target: &'p Filter, bindings: &Scope<'p>, input: Item, out: Emit<'_, 'p>) -> EvalResult {
         self.run(target, bindings, input, &mut |run, item| {
-            for part in paths::parts(item)? {
-                run.charge(0)?;
+            for part in paths::parts(&mut run.budget, &item)? {
+                run.budget.charge(0)?;
                 out(run, part)?;
             }
             Ok(())
@@ -334,9 +334,10 @@ impl<'p> Interpreter<'p> {
     fn recurse(&mut self, input: Item, out: Emit<'_, 'p>) -> EvalResult {
         let mut stack = vec![input];
         while let Some(item) = stack.pop() {
-            self.charge(item.value.size())?;
+            self.budget.charge(0)?;
             if matches!(item.value, Json::Array(_) | Json::Object(_)) {
-                stack.extend(paths::parts(item.clone())?.into_iter().rev());
+                self.budget.charge_copies(item.value.width())?;
+                stack.extend(paths::parts(&mut self.budget, &item)?.rev());
             }
             out(self, item)?;
         }
@@ -351,11 +352,11 @@ impl<'p> Interpreter<'p> {
         input: Item,
         out: Emit<'_, 'p>,
     ) -> EvalResult {
-        for value in self.eval_all(condition, bindings, &input.value)? {
+        for (value, input) in with_copies(self.eval_all(condition, bindings, &input.value)?, input) {
             match (value.is_true(), no) {
-                (true, _) => self.run(yes, bindings, input.clone(), out)?,
-                (false, Some(no)) => self.run(no, bindings, input.clone(), out)?,
-                (false, None) => out(self, input.clone())?,
+                (true, _) => self.run(yes, bindings, input, out)?,
+                (false, Some(no)) => self.run(no, bindings, input, out)?,
+                (false, None) => out(self, input)?,
             }
         }
         Ok(())
@@ -369,16 +370,15 @@ impl<'p> Interpreter<'p> {
         input: Item,
         out: Emit<'_, 'p>,
     ) -> EvalResult {
-        let mut state = input.derived(Json::Null);
+        let mut state = input.location.derived(Json::Null);
         self.run(init, bindings, input.clone(), &mut |_, item| {
             state = item;
             Ok(())
         })?;
-        for value in self.eval_all(source, bindings, &input.value)? {
+        for value in self.eval_owned(source, bindings, input.value)? {
             let bindings = self.destructure(pattern, value, bindings)?;
-            let last = std::mem::replace(&mut state, input.derived(Json::Null));
-            self.run(update, &bindings, last, &mut |run, item| {
-                run.charge(item.value.size() / 16)?;
+            let last = std::mem::replace(&mut state, input.location.derived(Json::Null));
+            self.run(update, &bindings, last, &mut |_, item| {
                 state = item;
                 Ok(())
             })?;
@@ -410,25 +410,27 @@ impl<'p> Interpreter<'p> {
     }
 
     /// Evaluates filters that construct new values, which have no path.
-    fn construct_values(&mut self, filter: &'p Filter, bindings: &Scope<'p>, input: &Json) -> Result<Vec<Json>, Stop> {
+    fn construct_values(&mut self, filter: &'p Filter, bindings: &Scope<'p>, owned: Json) -> Result<Vec<Json>, Stop> {
+        let input = &owned;
         Ok(match filter {
             Filter::Literal(value) => vec![value.clone()],
-            Filter::Array(None) => vec![Json::Array(Vec::new())],
-            Filter::Array(Some(inner)) => vec![Json::Array(self.eval_all(inner, bindings, input)?)],
+            Filter::Array(None) => vec![Json::from(Vec::new())],
+            Filter::Array(Some(inner)) => vec![Json::from(self.eval_all(inner, bindings, input)?)],
             Filter::Object(entries) => self.object(entries, bindings, input)?,
             Filter::Text(pieces, format) => self.text(pieces, format, bindings, input)?,
-            Filter::Format(format) => vec![Json::Text(formats::apply_format(format, input)?)],
+            Filter::Format(format) => vec![Json::from(self.format(format, input)?)],
             Filter::Variable(name) if name == "ENV" => vec![self.env.clone()],
             Filter::Variable(name) => {
                 vec![bindings.value(name).cloned().ok_or_else(|| format!("${name} is not defined"))?]
             }
             Filter::Negative(inner) => {
-                let values = self.eval_all(inner, bindings, input)?.into_iter();
+                let values = self.eval_all(inner, bindings, input)?;
+                self.budget.charge(values.iter().map(Json::size).sum())?;
                 let negative = |value: Json| match value {
                     Json::Number(number) => Ok(Json::Number(-number)),
                     other => Err(Stop::from(format!("{} cannot be negated", other.describe()))),
                 };
-                values.map(negative).collect::<Result<_, _>>()?
+                values.into_iter().map(negative).collect::<Result<_, _>>()?
             }
             Filter::Binary(operator @ ("and" | "or"), left, right) => {
                 let mut results = Vec::new();
@@ -442,17 +444,19 @@ impl<'p> Interpreter<'p> {
                 results
             }
             Filter::Binary(operator, left, right) => {
-                let (rights, lefts) = (self.eval_all(right, bindings, input)?, self.eval_all(left, bindings, input)?);
+                let rights = self.eval_all(right, bindings, input)?;
+                let lefts = self.eval_owned(left, bindings, owned)?;
+                self.budget.charge(lefts.len() as u64 * rights.len() as u64)?;
                 let mut results = Vec::new();
-                for right in &rights {
-                    for left in &lefts {
-                        self.meter(|| cost::binary(operator, left, right))?;
-                        results.push(functions::binary(operator, left, right)?);
+                for (right, lefts) in with_copies(rights, lefts) {
+                    for left in lefts {
+                        self.budget.meter(|| cost::binary(operator, &left, &right))?;
+                        results.push(operators::binary(&mut self.budget, operator, left, &right)?);
                     }
                 }
                 results
             }
-            Filter::Update(operator, target, new) => paths::update(self, operator, target, new, bindings, input)?,
+            Filter::Update(operator, target, new) => paths::update(self, operator, target, new, bindings, owned)?,
             _ => return Err(Stop::Fatal("unknown filter")),
         })
     }
@@ -466,13 +470,14 @@ impl<'p> Interpreter<'p> {
         input: Item,
         out: Emit<'_, 'p>,
     ) -> EvalResult {
-        let outcome = self.run(inner, bindings, input.clone(), &mut |run, item| {
+        let origin = input.location.derived(Json::Null);
+        let outcome = self.run(inner, bindings, input, &mut |run, item| {
             out(run, item).map_err(|stop| Stop::Downstream(Box::new(stop)))
         });
         match outcome {
             Err(Stop::Downstream(stop)) => Err(*stop),
             Err(Stop::Error(error)) => match handler {
-                Some(handler) => self.run(handler, bindings, input.derived(error), out),
+                Some(handler) => self.run(handler, bindings, origin.location.derived(error), out),
                 None => Ok(()),
             },
             outcome => outcome,
@@ -513,14 +518,14 @@ impl<'p> Interpreter<'p> {
         input: Item,
         out: Emit<'_, 'p>,
     ) -> EvalResult {
-        for value in self.eval_all(source, bindings, &input.value)? {
-            for (at, pattern) in patterns.iter().enumerate() {
+        for (value, input) in with_copies(self.eval_all(source, bindings, &input.value)?, input) {
+            for ((at, pattern), input) in patterns.iter().enumerate().zip(std::iter::repeat_n(input, patterns.len())) {
                 // The variables of all alternative patterns default to null.
                 let others = patterns.iter().filter(|_| patterns.len() > 1);
                 let empty = others.fold(bindings.clone(), |bindings, pattern| bind_null(pattern, bindings));
                 let outcome = self
                     .destructure(pattern, value.clone(), &empty)
-                    .and_then(|bindings| self.run(body, &bindings, input.clone(), out));
+                    .and_then(|bindings| self.run(body, &bindings, input, out));
                 match outcome {
                     Err(Stop::Error(_)) if at + 1 < patterns.len() => {}
                     Err(stop) => return Err(stop),
@@ -538,7 +543,8 @@ impl<'p> Interpreter<'p> {
             Pattern::Array(parts) => {
                 let mut bindings = bindings.clone();
                 for (at, part) in parts.iter().enumerate() {
-                    bindings = self.destructure(part, paths::index(&value, &Json::from(at))?, &bindings)?;
+                    let element = paths::index(&mut self.budget, &value, &Json::from(at))?;
+                    bindings = self.destructure(part, element, &bindings)?;
                 }
                 bindings
             }
@@ -546,7 +552,7 @@ impl<'p> Interpreter<'p> {
                 let mut bindings = bindings.clone();
                 for (name, key, inner) in entries {
                     let key = self.eval_all(key, &bindings, &value)?.pop().unwrap_or(Json::Null);
-                    let part = paths::index(&value, &key)?;
+                    let part = paths::index(&mut self.budget, &value, &key)?;
                     if let Some(name) = name {
                         bindings = bindings.set(name, part.clone());
                     }
@@ -572,11 +578,17 @@ impl<'p> Interpreter<'p> {
             states.push(item);
             Ok(())
         })?;
+        let replaces_state = update.always_yields();
         for mut state in states {
             let item = Item { value: input.value.clone(), location: ValuePath::Untracked };
             self.run(source, bindings, item, &mut |run, value| {
                 let bindings = run.destructure(pattern, value.value, bindings)?;
-                let last = state.clone();
+                // An update without a result leaves the state as it was, which takes a copy.
+                let last = if replaces_state {
+                    std::mem::replace(&mut state, input.location.derived(Json::Null))
+                } else {
+                    state.clone()
+                };
                 run.run(update, &bindings, last, &mut |run, item| {
                     state = item.clone();
                     match output {
@@ -641,9 +653,9 @@ impl<'p> Interpreter<'p> {
                 continue;
             };
             // `$name` binds both a variable and a filter. The function runs once per value.
-            for value in self.eval_all(argument, bindings, &input.value)? {
+            for (value, input) in with_copies(self.eval_all(argument, bindings, &input.value)?, input) {
                 let scope = scope.with(value_name, Binding::Filter(argument, bindings.clone())).set(value_name, value);
-                self.enter(function, &arguments[at + 1..], scope, bindings, input.clone(), out)?;
+                self.enter(function, &arguments[at + 1..], scope, bindings, input, out)?;
             }
             return Ok(());
         }
@@ -656,18 +668,19 @@ impl<'p> Interpreter<'p> {
         bindings: &Scope<'p>,
         input: &Json,
     ) -> Result<Vec<Json>, Stop> {
-        let mut objects = vec![indexmap::IndexMap::new()];
+        let mut objects = vec![Object::default()];
         for (key, value) in entries {
             let (keys, values) = (self.eval_all(key, bindings, input)?, self.eval_all(value, bindings, input)?);
             let mut next = Vec::new();
-            for object in &objects {
+            self.budget.charge(objects.len() as u64 * keys.iter().map(Json::size).sum::<u64>())?;
+            for object in objects {
+                let mut copies = std::iter::repeat_n(object, keys.len().saturating_mul(values.len()));
                 for key in &keys {
                     let Json::Text(key) = key else {
                         return Err(format!("Cannot use {} as object key", key.describe()).into());
                     };
-                    for value in &values {
-                        self.charge(object.len() + value.size())?;
-                        let mut object: indexmap::IndexMap<String, Json> = object.clone();
+                    for (value, mut object) in values.iter().zip(&mut copies) {
+                        self.budget.charge(if object.is_shared() { object.len() as u64 + key.size() } else { 0 })?;
                         object.insert(key.clone(), value.clone());
                         next.push(object);
                     }
@@ -692,9 +705,9 @@ impl<'p> Interpreter<'p> {
                 StringPart::Interpolated(filter) => {
                     let mut next = Vec::new();
                     for value in self.eval_all(filter, bindings, input)? {
-                        let output = formats::apply_format(format, &value)?;
+                        let output = self.format(format, &value)?;
                         for text in &texts {
-                            self.charge((text.len() + output.len()) / 16)?;
+                            self.budget.charge((text.len() + output.len()) as u64 / VALUE_BYTES)?;
                             next.push(format!("{text}{output}"));
                         }
                     }
@@ -702,7 +715,12 @@ impl<'p> Interpreter<'p> {
                 }
             }
         }
-        Ok(texts.into_iter().map(Json::Text).collect())
+        Ok(texts.into_iter().map(Json::from).collect())
+    }
+
+    fn format(&mut self, format: &str, value: &Json) -> Result<String, Stop> {
+        self.budget.charge(value.size())?;
+        Ok(formats::apply_format(format, value)?)
     }
 }
 

@@ -88,6 +88,26 @@ pub(super) struct Program {
     pub reads: bool,
 }
 
+impl Filter {
+    /// Whether the filter certainly has a result, unless it fails.
+    pub(super) fn always_yields(&self) -> bool {
+        match self {
+            Filter::Identity
+            | Filter::Literal(_)
+            | Filter::Variable(_)
+            | Filter::Array(_)
+            | Filter::Update("|=", ..) => true,
+            Filter::Update(_, _, new) => new.always_yields(),
+            Filter::Index(a, b) | Filter::Pipe(a, b) | Filter::Binary(_, a, b) | Filter::Bind(a, _, b) => {
+                a.always_yields() && b.always_yields()
+            }
+            Filter::If(condition, yes, no) => [condition, yes].into_iter().chain(no).all(|part| part.always_yields()),
+            Filter::Object(entries) => entries.iter().all(|(key, value)| key.always_yields() && value.always_yields()),
+            _ => false,
+        }
+    }
+}
+
 impl Pattern {
     /// The variables that the pattern binds.
     pub(super) fn names(&self) -> Vec<String> {
