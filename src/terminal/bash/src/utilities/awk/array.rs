@@ -23,6 +23,18 @@ pub(super) struct Array {
     access_count: u64,
     /// Whether the array has ever been indexed by a string.
     has_string_keys: bool,
+    checkpoint: Option<Checkpoint>,
+}
+
+/// What it takes to restore an earlier state of an array, without a copy of its elements.
+#[derive(Clone, Debug)]
+struct Checkpoint {
+    access_count: u64,
+    has_string_keys: bool,
+    /// The earlier state of each element that has changed, oldest first. `None` if it did not exist.
+    changed: Vec<(String, Option<Element>)>,
+    /// The elements at the time of the first `clear`, after which no changes are recorded.
+    cleared: Option<OrderedMap<String, Element>>,
 }
 
 fn hash(key: &str) -> u32 {
@@ -35,8 +47,50 @@ impl Array {
         self.elements.len()
     }
 
+    /// Marks the state that [`Array::roll_back`] restores.
+    pub(super) fn set_checkpoint(&mut self) {
+        let Array { access_count, has_string_keys, .. } = *self;
+        self.checkpoint = Some(Checkpoint { access_count, has_string_keys, changed: Vec::new(), cleared: None });
+    }
+
+    /// Restores the checkpoint. An array without one was created since then, and becomes empty.
+    pub(super) fn roll_back(&mut self) {
+        let Some(Checkpoint { access_count, has_string_keys, changed, cleared }) = self.checkpoint.take() else {
+            return self.clear();
+        };
+        let mut elements = cleared.unwrap_or_else(|| std::mem::take(&mut self.elements));
+        for (key, element) in changed.into_iter().rev() {
+            match element {
+                Some(element) => drop(elements.insert(key, element)),
+                None => drop(elements.remove(&key)),
+            }
+        }
+        *self = Array { elements, access_count, has_string_keys, checkpoint: None };
+    }
+
+    /// Records an element that is about to change, unless it has been accessed since the checkpoint.
+    fn save(&mut self, key: &str) {
+        let Some(checkpoint) = self.checkpoint.as_mut().filter(|checkpoint| checkpoint.cleared.is_none()) else {
+            return;
+        };
+        let element = self.elements.get(key);
+        if element.is_none_or(|element| element.last_access <= checkpoint.access_count) {
+            checkpoint.changed.push((key.to_owned(), element.cloned()));
+        }
+    }
+
+    /// Removes all elements.
+    pub(super) fn clear(&mut self) {
+        let Array { elements, mut checkpoint, .. } = std::mem::take(self);
+        if let Some(checkpoint) = &mut checkpoint {
+            checkpoint.cleared.get_or_insert(elements);
+        }
+        self.checkpoint = checkpoint;
+    }
+
     /// Whether the key exists. A hit counts as an access, which affects the iteration order.
     pub(super) fn has(&mut self, key: &str) -> bool {
+        self.save(key);
         self.access_count += 1;
         let last_access = self.access_count;
         self.elements.get_mut(key).map(|element| element.last_access = last_access).is_some()
@@ -44,6 +98,7 @@ impl Array {
 
     /// Gets or creates an element. `number` is the key's value if it is an integer.
     pub(super) fn at(&mut self, key: String, number: Option<i64>) -> &mut Value {
+        self.save(&key);
         self.access_count += 1;
         self.has_string_keys |= number.is_none();
         let element = self.elements.entry(key).or_default();
@@ -53,6 +108,7 @@ impl Array {
 
     /// Removes an element.
     pub(super) fn remove(&mut self, key: &str) {
+        self.save(key);
         self.elements.remove(key);
     }
 

@@ -108,7 +108,7 @@ fn call_with_expressions(machine: &mut Machine, name: &str, arguments: &[Express
             let fields = machine.split(&text, &separator)?;
             let count = fields.len();
             let array = machine.array(array);
-            *array = Default::default();
+            array.clear();
             for (at, field) in fields.into_iter().enumerate() {
                 *array.at((at + 1).to_string(), Some(at as i64 + 1)) = Value::Input(field);
             }
@@ -143,6 +143,9 @@ pub(super) fn call(machine: &mut Machine, name: &str, arguments: &[Expression]) 
         return Ok(value);
     }
     let values = arguments.iter().map(|a| machine.value(a)).collect::<Result<Vec<_>>>()?;
+    if let ("length", [Value::Growing(text)]) = (name, values.as_slice()) {
+        return Ok(integer_value(text.length()));
+    }
     let text = values.first().map(|value| machine.text(value)).unwrap_or_default();
     let first = values.first().map_or(0.0, Value::number);
     machine.charge(text.len())?;

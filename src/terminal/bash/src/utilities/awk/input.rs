@@ -12,8 +12,12 @@ pub(super) struct Input {
     pub files: VecDeque<String>,
     /// The working directory.
     pub cwd: String,
-    /// Buffered data from the current source.
-    data: Vec<u8>,
+    /// Buffered data from the current source, with one character per byte.
+    data: String,
+    /// The offset of the next record in `data`.
+    start: usize,
+    /// The number of bytes after `start` in which no separator begins.
+    searched: usize,
     /// Whether the current source is stdin, so more data may arrive.
     open: bool,
     /// Data that arrived on stdin while it was not the current source.
@@ -41,12 +45,39 @@ impl Input {
 
     /// Buffers data from stdin.
     pub(super) fn add(&mut self, data: &[u8]) {
-        if self.open { self.data.extend_from_slice(data) } else { self.pending_stdin.extend_from_slice(data) }
+        if !self.open {
+            return self.pending_stdin.extend_from_slice(data);
+        }
+        if self.start > self.data.len() / 2 {
+            self.data.drain(..self.start);
+            self.start = 0;
+        }
+        self.data += &text_of(data);
     }
 
     /// Discards the rest of the current file.
     pub(super) fn skip_file(&mut self) {
-        (self.data, self.open) = (Vec::new(), false);
+        (self.data, self.open) = (String::new(), false);
+        self.skip_to(0);
+    }
+
+    /// Continues at an offset from [`Input::peek`].
+    pub(super) fn skip_to(&mut self, offset: usize) {
+        (self.start, self.searched) = (offset, 0);
+    }
+
+    /// Returns up to `count` buffered records without consuming them, and the offset after each.
+    pub(super) fn peek(&mut self, machine: &mut Machine, count: usize) -> (Vec<String>, Vec<usize>) {
+        let position = (self.start, self.searched);
+        let next = || Some((self.take_record(machine).ok()??, self.start));
+        let records = std::iter::from_fn(next).take(count).unzip();
+        (self.start, self.searched) = position;
+        records
+    }
+
+    /// Whether the current source has no more data than is buffered.
+    fn is_at_eof(&self) -> bool {
+        !self.open || self.ended
     }
 
     /// Reads the next record, opening files and applying assignment operands as they are reached.
@@ -55,12 +86,10 @@ impl Input {
     /// Fails if a file is missing or `RS` cannot be compiled or matched.
     pub(super) fn next(&mut self, io: &Io<'_, '_>, machine: &mut Machine) -> Result<Next, Stop> {
         loop {
-            let at_eof = !self.open || self.ended;
-            if let Some((record, consumed)) = self.split(machine, at_eof)? {
-                self.data.drain(..consumed);
+            if let Some(record) = self.take_record(machine)? {
                 return Ok(Next::Record(record));
             }
-            if !at_eof {
+            if !self.is_at_eof() {
                 return Ok(Next::Wait);
             }
             self.skip_file();
@@ -78,50 +107,47 @@ impl Input {
             }
             self.started = true;
             if name == "-" || name == "/dev/stdin" {
-                (self.data, self.open) = (std::mem::take(&mut self.pending_stdin), true);
+                (self.data, self.open) = (text_of(&std::mem::take(&mut self.pending_stdin)), true);
                 continue;
             }
             machine.begin_file(&name);
             if name != "/dev/null" {
                 let data = Files::new(io.cx).read_all(&resolve(&self.cwd, &name));
-                self.data = data.ok_or_else(|| format!("cannot open {name} (No such file or directory)"))?.to_vec();
+                self.data = text_of(&data.ok_or_else(|| format!("cannot open {name} (No such file or directory)"))?);
             }
         }
     }
 
-    /// Returns the first buffered record and its length with the separator. In paragraph mode, first discards leading newlines.
-    fn split(&mut self, machine: &mut Machine, at_eof: bool) -> Result<Option<(String, usize)>, Stop> {
+    /// Consumes the first buffered record. In paragraph mode, first discards leading newlines.
+    fn take_record(&mut self, machine: &mut Machine) -> Result<Option<String>, Stop> {
         let separator = machine.global_string("RS");
+        let newlines = |text: &str| text.bytes().take_while(|byte| *byte == b'\n').count();
         if separator.is_empty() {
-            let blank = self.data.iter().take_while(|byte| **byte == b'\n').count();
-            self.data.drain(..blank);
+            self.start += newlines(&self.data[self.start..]);
         }
-        let data = &self.data;
+        let (data, at_eof) = (&self.data[self.start..], self.is_at_eof());
+        let find = |end: &str| data[self.searched..].find(end).map(|at| self.searched + at);
         let found = match separator.chars().count() {
-            0 => data.windows(2).position(|pair| pair == b"\n\n").map(|at| {
-                let newlines = data[at..].iter().take_while(|byte| **byte == b'\n').count();
-                (at, at + newlines)
-            }),
-            1 => {
-                let end = separator.chars().next().map_or(b'\n', |c| c as u8);
-                data.iter().position(|byte| *byte == end).map(|at| (at, at + 1))
-            }
+            0 => find("\n\n").map(|at| at..at + newlines(&data[at..])),
+            1 => find(&separator).map(|at| at..at + separator.len()),
             _ => {
-                let text = text_of(data);
-                let found = machine.pattern(&separator)?.find(text.as_bytes(), 0)?.map(|found| found.range());
-                let char_offset = |at: usize| text[..at].chars().count();
-                found
-                    .filter(|range| !range.is_empty() && (at_eof || range.end < text.len()))
-                    .map(|r| (char_offset(r.start), char_offset(r.end)))
+                let found = machine.pattern(&separator)?.find(data.as_bytes(), 0)?.map(|found| found.range());
+                found.filter(|range| !range.is_empty() && (at_eof || range.end < data.len()))
             }
         };
-        Ok(match found {
-            Some((end, consumed)) => Some((text_of(&data[..end]), consumed)),
+        let (record, length) = match found {
+            Some(range) => (&data[..range.start], range.end),
             None if at_eof && !data.is_empty() => {
-                let end = if separator.is_empty() { data.strip_suffix(b"\n").unwrap_or(data) } else { data };
-                Some((text_of(end), data.len()))
+                (data.strip_suffix('\n').filter(|_| separator.is_empty()).unwrap_or(data), data.len())
             }
-            None => None,
-        })
+            None => {
+                // The last character may be the first newline of a blank line.
+                self.searched = data.floor_char_boundary(data.len().saturating_sub(1));
+                return Ok(None);
+            }
+        };
+        let record = record.to_owned();
+        self.skip_to(self.start + length);
+        Ok(Some(record))
     }
 }

@@ -2,6 +2,7 @@
 
 mod array;
 mod functions;
+mod growing;
 mod input;
 mod io;
 mod parse;
@@ -97,6 +98,10 @@ fn reads(program: &Program) -> bool {
     program.reads || program.rules.iter().any(|rule| !matches!(rule.pattern_kind, Pattern::Begin))
 }
 
+fn line_result(line: &str) -> IoResult {
+    IoResult::Data(Some(bytes_of(line).into()))
+}
+
 /// Explains a parse error in a program that uses an extension of GNU awk. Outside a terminal, the error stays that of mawk.
 fn with_gawk_hint(io: &Io<'_, '_>, program: &str, error: String) -> String {
     const EXTENSIONS: &str =
@@ -173,7 +178,7 @@ impl Awk {
                     return Some(self.code);
                 }
                 let (command, data) = self.machine.streams.output_commands.remove(0);
-                self.perform_request(io, IoRequest::PipeTo(command, data));
+                self.perform_request(io, IoRequest::PipeTo(command, bytes_of(&data.text())));
                 continue;
             }
             if matches!(self.phase, Phase::Line(None)) {
@@ -185,10 +190,9 @@ impl Awk {
                     Err(Stop::Wait(_)) => return None,
                 }
             }
-            let saved = self.program.may_block.then(|| (self.machine.clone(), self.active_ranges.clone()));
+            let saved = self.program.may_block.then(|| (self.machine.checkpoint(), self.active_ranges.clone()));
             self.machine.now_ms = io.cx.wall_ms();
-            self.machine.begin(self.results.clone());
-            let flow = self.rules();
+            let flow = self.run_rules();
             self.print(io);
             match flow {
                 Ok(flow) => {
@@ -197,11 +201,11 @@ impl Awk {
                 }
                 Err(Stop::Error(message)) => return self.fail(io, &message),
                 Err(Stop::Wait(request)) => {
-                    (self.machine, self.active_ranges) = saved?;
-                    {
-                        let result = self.perform_request(io, request)?;
-                        self.results.push(result)
-                    }
+                    let (machine, active_ranges) = saved?;
+                    self.machine.roll_back(machine);
+                    self.active_ranges = active_ranges;
+                    let result = self.perform_request(io, request)?;
+                    self.results.push(result);
                 }
             }
         }
@@ -230,8 +234,23 @@ impl Awk {
         };
     }
 
+    /// Runs or replays the rules. Each replay may read as many lines ahead as it has results, so their number doubles.
+    fn run_rules(&mut self) -> Result<Flow, Stop> {
+        let (lines, ends) = self.input.peek(&mut self.machine, self.results.len());
+        let lines = lines.iter().map(|line| line_result(line)).collect();
+        self.machine.begin(self.results.clone(), lines);
+        let flow = self.rules();
+        let read = self.machine.streams.end();
+        if let Some(end) = ends[..read.len()].last() {
+            self.input.skip_to(*end);
+        }
+        self.results.extend(read);
+        flow
+    }
+
     fn rules(&mut self) -> Result<Flow, Stop> {
         if let Phase::Line(Some(record)) = &self.phase {
+            self.machine.records += 1;
             self.machine.count_line();
             self.machine.set_record(record.clone())?;
         }
@@ -280,7 +299,7 @@ impl Awk {
         let (script, stdin, piped) = match request {
             IoRequest::Line => {
                 return match self.input.next(io, &mut self.machine) {
-                    Ok(Next::Record(record)) => Some(IoResult::Data(Some(bytes_of(&record)))),
+                    Ok(Next::Record(record)) => Some(line_result(&record)),
                     Ok(Next::Wait) => None,
                     Ok(Next::End) => Some(IoResult::Data(None)),
                     Err(_) => Some(IoResult::Code(1)),
@@ -289,7 +308,7 @@ impl Awk {
             IoRequest::File(name) => {
                 let path = resolve(&self.invocation.cwd, &String::from_utf8_lossy(&bytes_of(&name)));
                 let data = Files::new(io.cx).read_all(&path);
-                return Some(data.map_or(IoResult::Code(1), |data| IoResult::Data(Some(data.to_vec()))));
+                return Some(data.map_or(IoResult::Code(1), |data| IoResult::Data(Some(data))));
             }
             IoRequest::System(script) => (script, Source::Null, false),
             IoRequest::Command(script) => (script, Source::Null, true),
@@ -325,7 +344,11 @@ impl Awk {
         let (printed, piped) = (std::mem::take(&mut child.printed), child.piped);
         self.child = None;
         if !matches!(self.phase, Phase::Close) {
-            self.results.push(if piped { IoResult::Data(Some(printed)) } else { IoResult::Code(status.shell_code()) });
+            self.results.push(if piped {
+                IoResult::Data(Some(printed.into()))
+            } else {
+                IoResult::Code(status.shell_code())
+            });
         }
     }
 }

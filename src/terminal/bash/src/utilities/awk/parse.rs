@@ -361,7 +361,6 @@ impl<'a> Parser<'a> {
             () if self.take("|") => Some(Target::Command),
             () => None,
         };
-        self.may_block |= target == Some(Target::Command);
         let outer = std::mem::replace(&mut self.in_print, true);
         let to = target.map(|target| self.expression().map(|to| (target, to))).transpose()?;
         self.in_print = outer;

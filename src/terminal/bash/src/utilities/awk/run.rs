@@ -3,6 +3,7 @@
 use super::{
     array::Array,
     functions,
+    growing::GrowingText,
     io::{IoRequest, IoResult, Stop, Streams},
     tree::{Expression, Lvalue, Program},
     value::Value,
@@ -18,8 +19,14 @@ use ottla_collections::OrderedMap;
 use std::sync::Arc;
 
 /// The step limit for one record, or for the `BEGIN` or `END` rules. Processing 16 bytes of text costs one step.
-const MAX_STEPS: u64 = 1_000_000;
-/// The highest field number that a program may use.
+const BASE_STEPS: u64 = 5_000_000;
+/// The steps that each record read so far adds to the limit, because `END` often loops over all of them.
+const STEPS_PER_RECORD: u64 = 50;
+/// The longest string that concatenation builds, in bytes.
+const MAX_TEXT: usize = 64 << 20;
+/// The length from which a concatenation's result is a [`Value::Growing`].
+const MIN_GROWING: usize = 256;
+/// The highest field number that a program may use, unless the record has more fields.
 const MAX_FIELDS: i64 = 10_000;
 /// The maximum call depth.
 const MAX_CALLS: usize = 100;
@@ -46,6 +53,8 @@ pub(super) struct Machine {
     pub(super) record: String,
     pub(super) fields: Vec<String>,
     steps: u64,
+    /// The number of records read from the main input. Unlike `NR`, the program cannot change it.
+    pub(super) records: u64,
     /// The error for a `CONVFMT` that is too wide. A conversion cannot fail, so the next step does.
     format_error: Option<String>,
     pub(super) streams: Streams,
@@ -99,10 +108,25 @@ impl Machine {
         }
     }
 
-    /// Starts or replays a record with the I/O results so far.
-    pub(super) fn begin(&mut self, results: Vec<IoResult>) {
+    /// Saves the state for [`Machine::roll_back`]. The arrays can be large, so they record their changes instead.
+    pub(super) fn checkpoint(&mut self) -> Machine {
+        let mut arrays = std::mem::take(&mut self.arrays);
+        arrays.values_mut().for_each(Array::set_checkpoint);
+        let saved = self.clone();
+        self.arrays = arrays;
+        saved
+    }
+
+    /// Restores the latest checkpoint.
+    pub(super) fn roll_back(&mut self, saved: Machine) {
+        self.arrays = std::mem::replace(self, saved).arrays;
+        self.arrays.values_mut().for_each(Array::roll_back);
+    }
+
+    /// Starts or replays a record with the I/O results so far, and the input records that follow them.
+    pub(super) fn begin(&mut self, results: Vec<IoResult>, lines_ahead: Vec<IoResult>) {
         (self.steps, self.calls) = (0, Vec::new());
-        self.streams.begin(results);
+        self.streams.begin(results, lines_ahead);
     }
 
     /// Makes an I/O request.
@@ -124,7 +148,7 @@ impl Machine {
             return Err(self.runtime_error(text));
         }
         self.steps += 1 + bytes as u64 / 16;
-        match self.steps > MAX_STEPS {
+        match self.steps > BASE_STEPS + STEPS_PER_RECORD * self.records {
             true => Err(msg!(unsupported_awk_work).into()),
             false => Ok(()),
         }
@@ -232,7 +256,7 @@ impl Machine {
         let number = self.value(index)?.to_integer();
         match number {
             ..0 => Err(self.runtime_error(format!("negative field index ${number}"))),
-            0..=MAX_FIELDS => Ok(number as usize),
+            _ if number <= MAX_FIELDS.max(self.fields.len() as i64) => Ok(number as usize),
             _ => Err(self.runtime_error(format!("field ${number} is too far"))),
         }
     }
@@ -271,10 +295,10 @@ impl Machine {
 
     /// Assigns a value.
     pub(super) fn store(&mut self, place: &Lvalue, value: Value) -> Result<()> {
+        if matches!(place, Lvalue::Variable(name) if name == "CONVFMT") {
+            self.format_error = format_limit_error(&value.to_text(""));
+        }
         if let Value::Text(text) | Value::Input(text) = &value {
-            if matches!(place, Lvalue::Variable(name) if name == "CONVFMT") {
-                self.format_error = format_limit_error(text);
-            }
             self.charge(text.len())?;
         }
         match place {
@@ -414,10 +438,10 @@ impl Machine {
             _ => {}
         }
         let (left, right) = (self.value(left)?, self.value(right)?);
-        if operator == " " {
-            let text = self.text(&left) + &self.text(&right);
-            self.charge(text.len())?;
-            return Ok(Value::Text(text));
+        match operator {
+            " " => return self.concatenate(left, &right),
+            "==" | "!=" | "<" | "<=" | ">" | ">=" => {}
+            _ => return arithmetic(operator, left.number(), right.number()),
         }
         let order = left.compare(&right, &self.global_string("CONVFMT"));
         let test = |test: fn(std::cmp::Ordering) -> bool| Ok(Value::from_bool(order.is_some_and(test)));
@@ -427,9 +451,25 @@ impl Machine {
             "<" => test(|o| o.is_lt()),
             "<=" => test(|o| o.is_le()),
             ">" => test(|o| o.is_gt()),
-            ">=" => test(|o| o.is_ge()),
-            _ => arithmetic(operator, left.number(), right.number()),
+            _ => test(|o| o.is_ge()),
         }
+    }
+
+    fn concatenate(&mut self, left: Value, right: &Value) -> Result<Value> {
+        let (growing, added) = match left {
+            Value::Growing(growing) if growing.ends_buffer() => (Some(growing), self.text(right)),
+            other => (None, self.text(&other) + &self.text(right)),
+        };
+        self.charge(added.len())?;
+        if growing.is_none() && added.len() < MIN_GROWING {
+            return Ok(Value::Text(added));
+        }
+        let mut growing: GrowingText = growing.unwrap_or_default();
+        if growing.length() + added.len() > MAX_TEXT {
+            return Err(msg!(unsupported_awk_work).into());
+        }
+        growing.push_str(&added);
+        Ok(Value::Growing(growing))
     }
 }
 

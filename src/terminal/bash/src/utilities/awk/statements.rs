@@ -2,11 +2,13 @@
 
 use super::{
     functions,
+    growing::GrowingText,
     io::{IoRequest, IoResult, Output},
     run::{Machine, Result},
     tree::{Expression, Lvalue, Source, Statement, Target},
     value::{Value, bytes_of, text_of},
 };
+use bytes::{Buf, Bytes};
 
 /// The control flow after a statement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,13 +39,13 @@ fn after_iteration(flow: Flow) -> Option<Flow> {
 }
 
 /// Removes and returns the first line.
-fn take_line(data: &mut Vec<u8>) -> Option<String> {
+fn take_line(data: &mut Bytes) -> Option<String> {
     if data.is_empty() {
         return None;
     }
     let end = data.iter().position(|byte| *byte == b'\n');
     let line = text_of(&data[..end.unwrap_or(data.len())]);
-    data.drain(..end.map_or(data.len(), |end| end + 1));
+    data.advance(end.map_or(data.len(), |end| end + 1));
     Some(line)
 }
 
@@ -97,7 +99,7 @@ impl Machine {
                 let (key, _) = self.key(keys)?;
                 self.array(array).remove(&key);
             }
-            Statement::Delete(array, None) => *self.array(array) = Default::default(),
+            Statement::Delete(array, None) => self.array(array).clear(),
             Statement::Run(expression) => drop(self.value(expression)?),
             Statement::Next => return Ok(Flow::Next),
             Statement::NextFile => return Ok(Flow::NextFile),
@@ -138,34 +140,37 @@ impl Machine {
             texts.join(&self.global_string("OFS")) + &self.global_string("ORS")
         };
         self.charge(text.len())?;
-        let text = bytes_of(&text);
         match to {
-            None => self.streams.printed.push((Output::Stdout, text)),
+            None => self.streams.printed.push((Output::Stdout, bytes_of(&text))),
             Some((target, to)) => {
                 let to = self.value(to)?;
                 let name = self.text(&to);
-                self.print_to(*target, name, text);
+                self.print_to(*target, name, &text);
             }
         }
         error.map_or(Ok(()), Err)
     }
 
-    fn print_to(&mut self, target: Target, name: String, text: Vec<u8>) {
+    fn print_to(&mut self, target: Target, name: String, text: &str) {
         let streams = &mut self.streams;
         match (target, name.as_str()) {
             (Target::Command, _) => match streams.output_commands.iter_mut().find(|(command, _)| *command == name) {
-                Some((_, data)) => data.extend(text),
-                None => streams.output_commands.push((name, text)),
+                Some((_, data)) => data.push_str(text),
+                None => {
+                    let mut data = GrowingText::default();
+                    data.push_str(text);
+                    streams.output_commands.push((name, data));
+                }
             },
-            (_, "/dev/stdout" | "-") => streams.printed.push((Output::Stdout, text)),
-            (_, "/dev/stderr") => streams.printed.push((Output::Stderr, text)),
+            (_, "/dev/stdout" | "-") => streams.printed.push((Output::Stdout, bytes_of(text))),
+            (_, "/dev/stderr") => streams.printed.push((Output::Stderr, bytes_of(text))),
             (_, "/dev/null") => {}
             (target, _) => {
                 let is_open = streams.opened.contains(&name);
                 if !is_open {
                     streams.opened.push(name.clone());
                 }
-                streams.printed.push((Output::File(name, !is_open && target == Target::File), text));
+                streams.printed.push((Output::File(name, !is_open && target == Target::File), bytes_of(text)));
             }
         }
     }
@@ -194,6 +199,7 @@ impl Machine {
             Ok(None) => return Ok(Value::Number(0.0)),
             Err(()) => return Ok(Value::Number(-1.0)),
         };
+        self.records += u64::from(matches!(source, Source::Input));
         if updates_nr {
             self.count_line();
         }
@@ -222,7 +228,7 @@ impl Machine {
         self.streams.opened.retain(|open| open != name);
         if let Some(at) = self.streams.output_commands.iter().position(|(command, _)| command == name) {
             let (command, data) = self.streams.output_commands.remove(at);
-            return match self.request(IoRequest::PipeTo(command, data))? {
+            return match self.request(IoRequest::PipeTo(command, bytes_of(&data.text())))? {
                 IoResult::Code(code) => Ok(f64::from(code)),
                 IoResult::Data(_) => Ok(0.0),
             };

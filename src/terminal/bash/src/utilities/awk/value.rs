@@ -1,5 +1,6 @@
 //! `awk` values. As in POSIX, input that looks numeric compares as a number. As in `mawk`, strings have one character per byte.
 
+use super::growing::GrowingText;
 use crate::utilities::float;
 use std::cmp::Ordering;
 
@@ -18,6 +19,8 @@ pub(super) enum Value {
     Text(String),
     /// A string from the input, which may be numeric.
     Input(String),
+    /// A long string from a concatenation, which is likely to grow further.
+    Growing(GrowingText),
 }
 
 /// Maps each byte to one character.
@@ -42,6 +45,7 @@ impl Value {
             Value::Unset => 0.0,
             Value::Number(number) => *number,
             Value::Text(text) | Value::Input(text) => float::leading(text).unwrap_or_default().0,
+            Value::Growing(text) => float::leading(&text.text()).unwrap_or_default().0,
         }
     }
 
@@ -59,6 +63,16 @@ impl Value {
             }
             Value::Number(number) => super::functions::number(format, *number),
             Value::Text(text) | Value::Input(text) => text.clone(),
+            Value::Growing(text) => text.text().to_owned(),
+        }
+    }
+
+    /// Like [`Value::to_text`], but lends the string instead of copying it.
+    fn with_text<T>(&self, format: &str, read: impl FnOnce(&str) -> T) -> T {
+        match self {
+            Value::Text(text) | Value::Input(text) => read(text),
+            Value::Growing(text) => read(&text.text()),
+            other => read(&other.to_text(format)),
         }
     }
 
@@ -68,24 +82,20 @@ impl Value {
             Value::Unset => Some(0.0),
             Value::Number(number) => Some(*number),
             Value::Input(text) => float::parse(text),
-            Value::Text(_) => None,
+            Value::Text(_) | Value::Growing(_) => None,
         }
     }
 
     /// Whether the value is truthy.
     pub(super) fn is_true(&self) -> bool {
-        match (self.numeric(), self) {
-            (Some(number), _) => number != 0.0,
-            (None, Value::Text(text) | Value::Input(text)) => !text.is_empty(),
-            _ => false,
-        }
+        self.numeric().map_or_else(|| !self.with_text("", str::is_empty), |number| number != 0.0)
     }
 
     /// Compares as numbers if both are numeric, otherwise as strings. `None` for NaN.
     pub(super) fn compare(&self, other: &Value, format: &str) -> Option<Ordering> {
         match (self.numeric(), other.numeric()) {
             (Some(a), Some(b)) => a.partial_cmp(&b),
-            _ => Some(self.to_text(format).cmp(&other.to_text(format))),
+            _ => Some(self.with_text(format, |a| other.with_text(format, |b| a.cmp(b)))),
         }
     }
 }
