@@ -4,17 +4,24 @@ use super::{
     args::{self, Args},
     filter::{Failure, Filter, Parsed},
     io::Io,
-    regex::{Dialect, Flags, MatchScope, Regex},
+    regex::{Dialect, Flags, Literals, MatchScope, Regex},
 };
 use crate::lang::matches_glob;
+use ottla_collections::OrderedSet;
 use std::{collections::VecDeque, ops::Range};
 
 const USAGE: &str = "Usage: grep [OPTION]... PATTERNS [FILE]...";
+/// The number of patterns from which an index is faster than trying each.
+const MIN_INDEXED: usize = 8;
 
 /// The options and state of `grep`.
 #[derive(Clone, Debug)]
 pub(super) struct Grep {
     patterns: Vec<Regex>,
+    /// The index of a long list of patterns.
+    literals: Option<Literals>,
+    /// The indices of the patterns that may match the current line.
+    candidates: Vec<usize>,
     /// The source text of the patterns.
     texts: Vec<String>,
     args: Args,
@@ -80,6 +87,8 @@ pub(super) fn grep(args: &[String]) -> Parsed<Grep> {
     let show_names = (files.len() > 1 || args.has('H')) && !args.has('h');
     let grep = Grep {
         patterns: Vec::new(),
+        literals: None,
+        candidates: Vec::new(),
         texts,
         args,
         show_names,
@@ -99,16 +108,24 @@ pub(super) fn grep(args: &[String]) -> Parsed<Grep> {
 }
 
 impl Grep {
+    /// The letter of the syntax option. The last one wins.
+    fn syntax(&self) -> Option<char> {
+        self.args.letters().filter(|letter| "EFGP".contains(*letter)).last()
+    }
+
+    fn ignores_case(&self) -> bool {
+        self.args.has('i') || self.args.has('y')
+    }
+
     fn pattern(&self, text: &str) -> Result<Regex, String> {
         let args = &self.args;
-        let flags = Flags { ignore_case: args.has('i') || args.has('y'), ..Flags::default() };
+        let flags = Flags { ignore_case: self.ignores_case(), ..Flags::default() };
         let scope = match (args.has('x'), args.has('w')) {
             (true, _) => MatchScope::Line,
             (false, true) => MatchScope::Word,
             (false, false) => MatchScope::Part,
         };
-        // The last syntax option wins.
-        match args.letters().filter(|letter| "EFGP".contains(*letter)).last() {
+        match self.syntax() {
             Some('F') => Regex::literal(text, flags, scope),
             Some('P') => Regex::with_scope(text, Dialect::Perl, flags, scope),
             Some('E') => Regex::with_scope(text, Dialect::Extended, flags, scope),
@@ -119,8 +136,8 @@ impl Grep {
     /// The leftmost longest match of any pattern, starting at `from`.
     fn find(&self, line: &[u8], from: usize) -> Result<Option<Range<usize>>, String> {
         let mut best: Option<Range<usize>> = None;
-        for pattern in &self.patterns {
-            let Some(found) = pattern.find(line, from)? else { continue };
+        for index in &self.candidates {
+            let Some(found) = self.patterns[*index].find(line, from)? else { continue };
             let range = found.range();
             let better = |best: &Range<usize>| (range.start, best.end) < (best.start, range.end);
             if best.as_ref().is_none_or(better) {
@@ -212,6 +229,9 @@ impl Grep {
             self.handle_non_match(io, line);
             return Ok(None);
         }
+        if let Some(literals) = &self.literals {
+            self.candidates = literals.candidates(line);
+        }
         if self.find(line, 0)?.is_some() == self.args.has('v') {
             self.handle_non_match(io, line);
             return Ok(None);
@@ -263,9 +283,14 @@ impl Filter for Grep {
             let data = data.ok_or_else(|| Failure::new(2, format!("{name}: No such file or directory")))?;
             self.texts.extend(String::from_utf8_lossy(&data).lines().map(str::to_owned));
         }
-        let texts = self.texts.iter().flat_map(|text| text.split('\n'));
-        let patterns: Result<Vec<Regex>, String> = texts.map(|text| self.pattern(text)).collect();
+        let mut seen = OrderedSet::new();
+        let texts: Vec<&str> =
+            self.texts.iter().flat_map(|text| text.split('\n')).filter(|text| seen.insert(*text)).collect();
+        let patterns: Result<Vec<Regex>, String> = texts.iter().map(|text| self.pattern(text)).collect();
         self.patterns = patterns.map_err(|message| Failure::new(2, message))?;
+        self.candidates = (0..texts.len()).collect();
+        self.literals = (texts.len() >= MIN_INDEXED)
+            .then(|| Literals::new(&texts, self.syntax() == Some('F'), self.ignores_case()));
         Ok(())
     }
 

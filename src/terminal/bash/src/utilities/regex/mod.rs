@@ -2,6 +2,7 @@
 //!
 //! Matching is leftmost-longest, or leftmost-first for Perl. A search that exceeds the step limit is an error.
 
+mod literals;
 mod parse;
 mod perl;
 mod program;
@@ -10,6 +11,7 @@ mod set;
 #[cfg(test)]
 mod tests;
 
+pub(super) use literals::Literals;
 use program::Program;
 use run::Matcher;
 pub(super) use set::Class;
