@@ -479,9 +479,12 @@ impl FilterProcess {
         }
         filter.tool_inspect_chunk(data);
         self.partial.extend_from_slice(data);
+        let line_end = filter.tool_line_end();
+        if !data.contains(&line_end) {
+            return None;
+        }
         let buffer = std::mem::take(&mut self.partial);
         let mut rest = buffer.as_slice();
-        let line_end = filter.tool_line_end();
         while let Some(end) = rest.iter().position(|b| *b == line_end) {
             if let Some(code) = filter.tool_take(io, &rest[..end + usize::from(filter.keeps_terminators())]) {
                 return ended(io, code, &rest[end + 1..]);

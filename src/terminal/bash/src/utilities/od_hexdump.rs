@@ -405,10 +405,11 @@ impl Filter for Dump {
         let chunk = &chunk[..chunk.len().min(self.remaining)];
         self.remaining -= chunk.len();
         self.data.extend_from_slice(chunk);
-        while self.formats.is_empty() && self.data.len() >= self.row {
-            let rest = self.data.split_off(self.row);
-            let row = std::mem::replace(&mut self.data, rest);
-            self.print(io, row);
+        if self.formats.is_empty() {
+            let rest = self.data.split_off(self.data.len() / self.row * self.row);
+            for row in std::mem::replace(&mut self.data, rest).chunks(self.row) {
+                self.print(io, row.to_vec());
+            }
         }
         (self.remaining == 0).then(|| self.end(io))
     }

@@ -9,7 +9,8 @@ use std::{any::Any, collections::VecDeque};
 struct Xargs {
     invocation: Invocation,
     input: Vec<u8>,
-    runs: VecDeque<Invocation>,
+    /// The arguments of each remaining command.
+    runs: VecDeque<Vec<String>>,
     failed: bool,
     /// The name of the command to run.
     name: String,
@@ -89,9 +90,8 @@ impl Xargs {
             Some((name, fixed)) => (name.clone(), fixed.to_vec()),
             None => ("echo".to_owned(), Vec::new()),
         };
-        self.name.clone_from(&name);
+        self.name = name;
         let input = String::from_utf8_lossy(&self.input).into_owned();
-        let run = |args| Invocation { name: name.clone(), args, ..self.invocation.clone() };
         let number = |letter| match args.value(letter) {
             Some(n) => match n.parse::<usize>() {
                 Ok(n) if n > 0 => Ok(Some(n)),
@@ -110,8 +110,7 @@ impl Xargs {
         };
         if let Some(placeholder) = placeholder {
             check_run_limit(words.len())?;
-            self.runs =
-                words.iter().map(|word| run(fixed.iter().map(|a| a.replace(placeholder, word)).collect())).collect();
+            self.runs = words.iter().map(|word| fixed.iter().map(|a| a.replace(placeholder, word)).collect()).collect();
             return Ok(());
         }
         let chunks: Vec<Vec<String>> = match (number('n')?, number('L')?) {
@@ -127,17 +126,18 @@ impl Xargs {
             (None, None) => vec![words],
         };
         check_run_limit(chunks.len())?;
-        self.runs = chunks.into_iter().map(|chunk| run([fixed.as_slice(), &chunk].concat())).collect();
+        self.runs = chunks.into_iter().map(|chunk| [fixed.as_slice(), &chunk].concat()).collect();
         if self.runs.is_empty() && !args.has('r') {
-            self.runs = VecDeque::from([run(fixed)]);
+            self.runs = VecDeque::from([fixed]);
         }
         Ok(())
     }
 
     fn next(&mut self, cx: &mut Context<'_>) {
-        let Some(run) = self.runs.pop_front() else {
+        let Some(args) = self.runs.pop_front() else {
             return cx.exit(if self.failed { 123 } else { 0 });
         };
+        let run = Invocation { name: self.name.clone(), args, ..self.invocation.clone() };
         let stdio = Stdio { stdin: Source::Null, ..cx.stdio().clone() };
         if self.verbose {
             cx.print(Fd::Stderr, format!("{}\n", run.command_line()));

@@ -146,10 +146,11 @@ impl Filter for Xxd {
         let chunk = &chunk[..chunk.len().min(self.remaining)];
         self.remaining -= chunk.len();
         self.data.extend_from_slice(chunk);
-        while !self.reverse && !self.c_array && self.data.len() >= self.columns {
-            let rest = self.data.split_off(self.columns);
-            let row = std::mem::replace(&mut self.data, rest);
-            self.print(io, &row);
+        if !self.reverse && !self.c_array && self.data.len() >= self.columns {
+            let rest = self.data.split_off(self.data.len() / self.columns * self.columns);
+            for row in std::mem::replace(&mut self.data, rest).chunks(self.columns) {
+                self.print(io, row);
+            }
         }
         (self.remaining == 0).then(|| self.end(io))
     }

@@ -5,6 +5,7 @@ use crate::utilities::{
     io::Io,
     regex::{Match, Regex},
 };
+use bytes::Bytes;
 use ottla_collections::OrderedMap;
 use ottla_command::files::{Files, resolve};
 use ottla_world::Fd;
@@ -50,8 +51,8 @@ pub(super) struct Machine {
     /// The pattern space and command index at which to resume after `n` or `N`.
     suspended: Option<(Vec<u8>, usize)>,
     after: Vec<QueuedOutput>,
-    /// The read offset of the `R` command in each file.
-    read: OrderedMap<String, usize>,
+    /// The read offset of the `R` command in each file, and the data that is buffered from there on.
+    read: OrderedMap<String, (u64, Bytes)>,
     /// Whether a substitution succeeded since the last input line or conditional branch.
     replaced: bool,
     regex: Option<Regex>,
@@ -224,12 +225,13 @@ impl Machine {
 
     /// Reads the next line of a file for the `R` command.
     fn next_line(&mut self, io: &Io<'_, '_>, name: &str) -> Option<Vec<u8>> {
-        let data = Files::new(io.cx).read_all(&resolve(&self.cwd, name))?;
-        let read = self.read.entry(name.to_owned()).or_default();
-        let rest = data.get(*read..).filter(|rest| !rest.is_empty())?;
-        let line = rest.split_inclusive(|byte| *byte == self.end).next()?;
-        *read += line.len();
-        Some(line.to_vec())
+        let (offset, rest) = self.read.entry(name.to_owned()).or_default();
+        if rest.is_empty() {
+            *rest = Files::new(io.cx).read_from(&resolve(&self.cwd, name), *offset)?;
+        }
+        let length = rest.split_inclusive(|byte| *byte == self.end).next()?.len();
+        *offset += length as u64;
+        Some(rest.split_to(length).to_vec())
     }
 
     /// Prints the output queued by `a`, `r` and `R`.
