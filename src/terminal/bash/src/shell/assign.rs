@@ -1,24 +1,34 @@
 //! Assignments: `NAME=value` and `NAME=(…)`. An array is fully expanded before any element is assigned.
 
 use super::{
+    parameter::split_subscript,
     state::Shell,
     substitutions::{Results, Stop},
 };
 use crate::lang::{Assigned, Assignment, Word, expand_braces};
 use ottla_world::Context;
 
+/// The size beyond which `+=` does not extend a string.
+const MAX_APPENDED: usize = 64 << 20;
+
 /// An expanded scalar or array assignment.
 #[derive(Clone, Debug)]
 pub(super) enum Assign {
     Text(String, String),
-    List { name: String, append: bool, members: Vec<(Option<String>, String)> },
+    /// `NAME+=text`, with only the text to add.
+    Append(String, String),
+    List {
+        name: String,
+        append: bool,
+        members: Vec<(Option<String>, String)>,
+    },
 }
 
 impl Assign {
     /// The name of the assigned variable, without a subscript.
     pub(super) fn name(&self) -> &str {
         match self {
-            Assign::Text(name, _) => name.split('[').next().unwrap_or_default(),
+            Assign::Text(name, _) | Assign::Append(name, _) => split_subscript(name).0,
             Assign::List { name, .. } => name,
         }
     }
@@ -28,16 +38,18 @@ impl Assign {
 pub(super) fn texts(assignments: Vec<Assign>) -> Vec<(String, String)> {
     let text = |assign| match assign {
         Assign::Text(name, text) => Some((name, text)),
-        Assign::List { .. } => None,
+        Assign::Append(..) | Assign::List { .. } => None,
     };
     assignments.into_iter().filter_map(text).collect()
 }
 
 impl Shell {
+    /// Expands an assignment. Unless `in_place`, `NAME+=text` expands to the whole new value, as an environment needs it.
     pub(super) fn expand_assignment(
         &mut self,
         cx: &mut Context<'_>,
         assignment: &Assignment,
+        in_place: bool,
         results: &mut Results<'_>,
     ) -> Result<Assign, Stop> {
         let Assignment { name, index, append, value } = assignment;
@@ -50,6 +62,7 @@ impl Shell {
                 let text = self.expand_value(word, results)?;
                 let text = match (append, self.variables.is_integer(name)) {
                     (false, _) => text,
+                    (true, false) if in_place => return Ok(Assign::Append(target, text)),
                     (true, false) => self.parameter(&target).unwrap_or_default() + &text,
                     (true, true) => format!("{}+({text})", self.parameter(&target).unwrap_or_default()),
                 };
@@ -83,18 +96,30 @@ impl Shell {
         Ok(members)
     }
 
+    fn append(&mut self, target: &str, text: &str) -> Result<(), String> {
+        let (name, key) = split_subscript(target);
+        match self.variables.text_mut(name, key).filter(|_| !self.options.export_all) {
+            Some(old) if old.len() + text.len() > MAX_APPENDED => Err("a word is too long".to_owned()),
+            Some(old) => {
+                old.push_str(text);
+                Ok(())
+            }
+            None => self.assign(target, self.parameter(target).unwrap_or_default() + text),
+        }
+    }
+
     /// Applies an expanded assignment.
     pub(super) fn apply_assignment(&mut self, assign: Assign) -> Result<(), String> {
         let (name, append, members) = match assign {
             Assign::Text(name, text) => return self.assign(&name, text),
+            Assign::Append(name, text) => return self.append(&name, &text),
             Assign::List { name, append, members } => (name, append, members),
         };
         if self.variables.is_readonly(&name) {
             return Err(format!("{name}: readonly variable"));
         }
         let associative = self.variables.is_associative(&name);
-        let next = self.variables.members(&name).last().and_then(|(index, _)| index.parse::<i64>().ok());
-        let mut next = next.map_or(0, |last| last + 1);
+        let mut next = self.variables.next_index(&name);
         if !append {
             self.variables.clear(&name);
             next = 0;

@@ -105,10 +105,11 @@ impl Shell {
         let command = if outputs.is_empty() { expand_command_braces(command) } else { command };
         // Expansion restarts after each substitution, so side effects (`${x:=1}`, `$((i++))`) may need to be rolled back.
         let runs_commands = words_of(&command).into_iter().any(Word::runs_commands);
-        let before = runs_commands.then(|| (self.variables.clone(), self.status, self.random.clone()));
         let mut results = Results::new(&outputs);
+        results.before = runs_commands.then(|| (self.variables.clone(), self.status, self.random.clone()));
         let outcome = match command.as_ref() {
             Command::Simple(simple) => self.expand_simple(cx, simple, &mut results).map(|expanded| {
+                results.before = None;
                 if !results.named.is_empty() {
                     self.frames.push(Frame::Pipes(results.named.clone()));
                 }
@@ -125,7 +126,7 @@ impl Shell {
             Err(stop) => stop,
         };
         if let (Stop::Run(_) | Stop::Spawn { .. } | Stop::Connect(..), Some((variables, status, random))) =
-            (&stop, before)
+            (&stop, results.before)
         {
             (self.variables, self.status, self.random) = (variables, status, random);
         }
@@ -293,7 +294,7 @@ impl Shell {
         }
         let (assignments, mut lists) = (assignments?, Vec::new());
         for assignment in &simple.lists {
-            lists.push(self.expand_assignment(cx, assignment, results)?);
+            lists.push(self.expand_assignment(cx, assignment, false, results)?);
         }
         let streams = self.apply_redirects(cx, &simple.redirects, self.streams.clone(), results)?;
         Ok(Expanded { assignments, words, lists, streams })
@@ -307,9 +308,13 @@ impl Shell {
         results: &mut Results<'_>,
     ) -> Result<Vec<Assign>, Stop> {
         let mut assignments = Vec::new();
-        for assignment in &simple.assignments {
-            let assign = self.expand_assignment(cx, assignment, results)?;
-            if let (true, Assign::Text(name, text)) = (is_assignment_only, &assign) {
+        let is_traced = is_assignment_only && self.options.trace;
+        for (at, assignment) in simple.assignments.iter().enumerate() {
+            let assign = self.expand_assignment(cx, assignment, is_assignment_only && !is_traced, results)?;
+            if at + 1 == simple.assignments.len() && simple.lists.is_empty() && simple.redirects.is_empty() {
+                results.before = None;
+            }
+            if let (true, Assign::Text(name, text)) = (is_traced, &assign) {
                 self.trace(cx, [format!("{name}={}", quote_word(text)).as_str()]);
             }
             if is_assignment_only {

@@ -11,8 +11,8 @@ use crate::lang::{Evaluation, Index, Parameter, Part, VariableUse, Word, evaluat
 /// Expanded text. Each character has a flag that is set if it was quoted.
 pub(super) type Field = Vec<(char, bool)>;
 
-/// The maximum size of an expanded word.
-pub(super) const MAX_TEXT: usize = 1 << 20;
+/// The maximum size of an expanded word. It holds 100,000 short lines.
+pub(super) const MAX_TEXT: usize = 4 << 20;
 
 /// An expanded parameter.
 pub(super) enum Param {
@@ -29,6 +29,11 @@ pub(super) enum Param {
 /// The error for a `${…}` that the parser does not accept. Bash does accept `${NAME@P}`.
 fn bad_substitution(text: &str) -> String {
     if text.ends_with("@P}") { crate::unsupported(text) } else { format!("{text}: bad substitution") }
+}
+
+/// Splits `a[1]` into the variable's name and the subscript, if any.
+pub(super) fn split_subscript(name: &str) -> (&str, Option<&str>) {
+    name.split_once('[').map_or((name, None), |(list, rest)| (list, rest.strip_suffix(']')))
 }
 
 impl Shell {
@@ -86,7 +91,7 @@ impl Shell {
 
     /// Assigns a variable or array element (`a[1]`).
     pub(super) fn assign(&mut self, name: &str, value: String) -> Result<(), String> {
-        let (list, index) = name.split_once('[').map_or((name, None), |(list, rest)| (list, rest.strip_suffix(']')));
+        let (list, index) = split_subscript(name);
         if self.variables.is_readonly(list) {
             return Err(format!("{list}: readonly variable"));
         }
@@ -193,6 +198,9 @@ impl Shell {
         let members = match (arguments, self.call_stack_array(name)) {
             (true, _) => self.variables.positional.iter().map(|text| (String::new(), text.clone())).collect(),
             (false, Some(stack)) => stack.into_iter().enumerate().map(|(at, text)| (at.to_string(), text)).collect(),
+            (false, None) if *usage == VariableUse::Length => {
+                return Ok(Param::Scalar(self.variables.member_count(name).to_string()));
+            }
             (false, None) => self.variables.members(name),
         };
         let (keys, mut texts): (Vec<String>, Vec<String>) = members.into_iter().unzip();

@@ -309,6 +309,9 @@ fn read_result(data: &[u8], ended: bool, request: &ReadRequest) -> Option<(usize
 
 fn split_lines(data: &[u8], ended: bool, lines: &Mapfile, end: u8) -> Option<(usize, ReadResult)> {
     let limit = lines.max.map(|max| max.saturating_add(lines.skip));
+    if !ended && limit.is_none() {
+        return None;
+    }
     let all_lines = data.split_inclusive(|byte| *byte == end);
     let taken: Vec<&[u8]> = all_lines.take(limit.unwrap_or(usize::MAX)).collect();
     let full = limit == Some(taken.len()) && taken.last().is_some_and(|line| line.ends_with(&[end]));

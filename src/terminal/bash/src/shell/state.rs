@@ -310,17 +310,20 @@ impl Shell {
     }
 
     /// Creates a subshell that runs `list` with a copy of this shell's variables.
-    pub(super) fn subshell(&self, list: Arc<List>, fatal: u8) -> Shell {
-        Shell {
+    pub(super) fn subshell(&mut self, list: Arc<List>, fatal: u8) -> Shell {
+        let errexit_suppressed = self.errexit_suppressed || self.is_condition();
+        // Keep these out of the clone: they hold the remaining values of `for` loops and the unread data of pipes.
+        let (frames, inputs) = (std::mem::take(&mut self.frames), std::mem::take(&mut self.inputs));
+        let subshell = Shell {
             interactive: false,
             login: None,
             program: Some(Program::List(list)),
             traps: self.traps.inherited(self.options.error_trace),
-            errexit_suppressed: self.errexit_suppressed || self.is_condition(),
+            errexit_suppressed,
             fatal,
             depth: self.depth + 1,
-            frames: self.frames.iter().filter(|frame| matches!(frame, Frame::Call(_))).cloned().collect(),
-            inputs: self.inputs.for_subshell(),
+            frames: frames.iter().filter(|frame| matches!(frame, Frame::Call(_))).cloned().collect(),
+            inputs: inputs.for_subshell(),
             held: Ends::default(),
             output_substitutions: Vec::new(),
             waiting: Waiting::Idle,
@@ -332,7 +335,9 @@ impl Shell {
             unfinished: String::new(),
             wake: None,
             ..self.clone()
-        }
+        };
+        (self.frames, self.inputs) = (frames, inputs);
+        subshell
     }
 
     /// The available programs.

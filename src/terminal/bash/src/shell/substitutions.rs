@@ -1,6 +1,7 @@
 //! The results of a command's substitutions. Expansion restarts after each new result and consumes the results in the same
 //! order.
 
+use super::{random::Random, variables::Variables};
 use crate::lang::List;
 use ottla_world::{Ends, PipeId};
 use std::sync::Arc;
@@ -33,6 +34,9 @@ pub(super) struct Results<'a> {
     pub(super) named: Vec<ProcessSubstitution>,
     /// Whether the command can stream its next argument, so that `<(…)` may run concurrently.
     pub(super) concurrent: bool,
+    /// The variables, `$?` and `RANDOM` to restore if the expansion restarts. It is dropped once no substitution can follow,
+    /// because changing a variable that it shares would copy the whole value.
+    pub(super) before: Option<(Variables, u8, Random)>,
 }
 
 /// The reason that an expansion was suspended or failed.
@@ -81,7 +85,7 @@ impl ProcessSubstitution {
 
 impl<'a> Results<'a> {
     pub(super) fn new(done: &'a [Output]) -> Results<'a> {
-        Results { done, taken: 0, files: 0, named: Vec::new(), concurrent: false }
+        Results { done, taken: 0, files: 0, named: Vec::new(), concurrent: false, before: None }
     }
 
     fn take(&mut self, missing: impl FnOnce() -> Stop) -> Result<&'a Output, Stop> {

@@ -119,7 +119,7 @@ const SCRIPTS: &[(&str, &str, u8)] = &[
     ("sh -c 'echo $0 $1' n a; echo 'echo $1' > s; bash s q; echo 'echo in' | bash", "n a\nq\nin\n", 0),
     ("seq 2 | xargs -I% sh -c 'echo n%'; env A=1 sh -c 'echo $A'", "n1\nn2\n1\n", 0),
     ("time sleep 1.5 2>/dev/null; let a=2+3; echo $a; command -v ls cd", "5\n/usr/bin/ls\ncd\n", 0),
-    ("x=a; for i in {1..40}; do x=$x$x; done 2>/dev/null; echo ${#x}", "1048576\n", 0),
+    ("x=a; for i in {1..40}; do x=$x$x; done 2>/dev/null; echo ${#x}", "4194304\n", 0),
     ("f() { f; }; f 2>&1 | tail -c 50", " f: maximum function nesting level exceeded (100)\n", 0),
     (
         "for i in 1; do { echo a; break; } > f; done; f() { echo b; return; }; f > g; eval 'echo c' > h; cat h g f",

@@ -3,20 +3,20 @@
 use crate::lang::escaped;
 use ottla_collections::OrderedMap;
 use ottla_command::{catalogue::Catalogue, program::Environment};
-use std::fmt;
+use std::{fmt, rc::Rc};
 
-/// The value of a variable.
+/// The value of a variable. Copies share their contents, because every subshell copies all variables.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) enum Value {
     /// Declared but not assigned.
     #[default]
     None,
     /// A scalar.
-    Text(String),
+    Text(Rc<String>),
     /// An indexed array.
-    Indexed(OrderedMap<i64, String>),
+    Indexed(Rc<OrderedMap<i64, String>>),
     /// An associative array, in bash's hash order.
-    Associative(OrderedMap<(u32, String), String>),
+    Associative(Rc<OrderedMap<(u32, String), String>>),
 }
 
 /// A variable's value and attributes.
@@ -72,8 +72,9 @@ fn bucket(name: &str) -> u32 {
 
 impl Variables {
     pub(super) fn new(env: Environment) -> Variables {
-        let exported =
-            |(name, value)| (name, Variable { value: Value::Text(value), exported: true, ..Variable::default() });
+        let exported = |(name, value)| {
+            (name, Variable { value: Value::Text(Rc::new(value)), exported: true, ..Variable::default() })
+        };
         let map = env.variables.into_iter().map(exported).collect();
         Variables { map, positional: Vec::new(), catalogue: env.catalogue, has_references: false }
     }
@@ -102,7 +103,7 @@ impl Variables {
     pub(super) fn member(&self, name: &str, index: &str) -> Option<&str> {
         match &self.map.get(&self.resolve_nameref(name))?.value {
             Value::None => None,
-            Value::Text(text) => (index == "0").then_some(text),
+            Value::Text(text) => (index == "0").then_some(text.as_str()),
             Value::Associative(members) => members.get(&(bucket(index), index.to_owned())).map(String::as_str),
             Value::Indexed(members) => {
                 let index = index.parse::<i64>().ok()?;
@@ -116,11 +117,46 @@ impl Variables {
     pub(super) fn members(&self, name: &str) -> Vec<(String, String)> {
         match self.map.get(&self.resolve_nameref(name)).map(|variable| &variable.value) {
             None | Some(Value::None) => Vec::new(),
-            Some(Value::Text(text)) => vec![("0".to_owned(), text.clone())],
+            Some(Value::Text(text)) => vec![("0".to_owned(), text.to_string())],
             Some(Value::Indexed(members)) => members.iter().map(|(at, text)| (at.to_string(), text.clone())).collect(),
             Some(Value::Associative(members)) => {
                 members.iter().map(|((_, name), text)| (name.clone(), text.clone())).collect()
             }
+        }
+    }
+
+    /// The number of elements. A scalar acts as a one-element array.
+    pub(super) fn member_count(&self, name: &str) -> usize {
+        match self.map.get(&self.resolve_nameref(name)).map(|variable| &variable.value) {
+            None | Some(Value::None) => 0,
+            Some(Value::Text(_)) => 1,
+            Some(Value::Indexed(members)) => members.len(),
+            Some(Value::Associative(members)) => members.len(),
+        }
+    }
+
+    /// The index at which `+=(…)` appends.
+    pub(super) fn next_index(&self, name: &str) -> i64 {
+        let last = match self.map.get(&self.resolve_nameref(name)).map(|variable| &variable.value) {
+            None | Some(Value::None) => None,
+            Some(Value::Text(_)) => Some(0),
+            Some(Value::Indexed(members)) => members.last_key_value().map(|(last, _)| *last),
+            Some(Value::Associative(members)) => members.last_key_value().and_then(|((_, last), _)| last.parse().ok()),
+        };
+        last.map_or(0, |last| last.saturating_add(1))
+    }
+
+    /// The text of a scalar, or of the element `key` of an associative array, for appending in place. `None` if it is unset,
+    /// or if an attribute restricts or converts assignments.
+    pub(super) fn text_mut(&mut self, name: &str, key: Option<&str>) -> Option<&mut String> {
+        let variable = self.map.get_mut(&self.resolve_nameref(name))?;
+        if variable.readonly || variable.integer || variable.uppercase.is_some() {
+            return None;
+        }
+        match (&mut variable.value, key) {
+            (Value::Text(text), None) => Some(Rc::make_mut(text)),
+            (Value::Associative(members), Some(key)) => Rc::make_mut(members).get_mut(&(bucket(key), key.to_owned())),
+            _ => None,
         }
     }
 
@@ -143,7 +179,7 @@ impl Variables {
         let variable = self.map.entry(name.clone()).or_default();
         let value = variable.apply_case(value.into());
         match variable.value {
-            Value::None | Value::Text(_) => variable.value = Value::Text(value),
+            Value::None | Value::Text(_) => variable.value = Value::Text(Rc::new(value)),
             Value::Indexed(_) | Value::Associative(_) => self.set_element(&name, "0", value),
         }
     }
@@ -154,17 +190,17 @@ impl Variables {
         let text = variable.apply_case(text);
         if let Value::None | Value::Text(_) = variable.value {
             let first = match std::mem::take(&mut variable.value) {
-                Value::Text(text) => Some((0, text)),
+                Value::Text(text) => Some((0, Rc::unwrap_or_clone(text))),
                 _ => None,
             };
-            variable.value = Value::Indexed(first.into_iter().collect());
+            variable.value = Value::Indexed(Rc::new(first.into_iter().collect()));
         }
         match &mut variable.value {
-            Value::Associative(members) => drop(members.insert((bucket(index), index.to_owned()), text)),
+            Value::Associative(members) => drop(Rc::make_mut(members).insert((bucket(index), index.to_owned()), text)),
             Value::Indexed(members) => {
                 let index = index.parse::<i64>().unwrap_or(0);
                 let from_end = members.last_key_value().map_or(0, |(last, _)| last + 1);
-                members.insert(if index < 0 { (from_end + index).max(0) } else { index }, text);
+                Rc::make_mut(members).insert(if index < 0 { (from_end + index).max(0) } else { index }, text);
             }
             Value::None | Value::Text(_) => {}
         }
@@ -172,7 +208,7 @@ impl Variables {
 
     /// Assigns an indexed array.
     pub(super) fn set_array(&mut self, name: &str, members: impl IntoIterator<Item = String>) {
-        let members = (0..).zip(members).collect();
+        let members = Rc::new((0..).zip(members).collect());
         self.map.entry(self.resolve_nameref(name)).or_default().value = Value::Indexed(members);
     }
 
@@ -180,7 +216,7 @@ impl Variables {
     pub(super) fn clear(&mut self, name: &str) {
         if let Some(variable) = self.map.get_mut(&self.resolve_nameref(name)) {
             variable.value = match variable.value {
-                Value::Associative(_) => Value::Associative(OrderedMap::new()),
+                Value::Associative(_) => Value::Associative(Rc::default()),
                 _ => Value::None,
             };
         }
@@ -192,12 +228,14 @@ impl Variables {
         match (&variable.value, associative) {
             (Value::Associative(_), true) | (Value::Indexed(_), false) => {}
             (Value::Text(text), true) => {
-                let first = ((bucket("0"), "0".to_owned()), text.clone());
-                variable.value = Value::Associative(std::iter::once(first).collect());
+                let first = ((bucket("0"), "0".to_owned()), text.to_string());
+                variable.value = Value::Associative(Rc::new(std::iter::once(first).collect()));
             }
-            (Value::Text(text), false) => variable.value = Value::Indexed(std::iter::once((0, text.clone())).collect()),
-            (_, true) => variable.value = Value::Associative(OrderedMap::new()),
-            (_, false) => variable.value = Value::Indexed(OrderedMap::new()),
+            (Value::Text(text), false) => {
+                variable.value = Value::Indexed(Rc::new(std::iter::once((0, text.to_string())).collect()))
+            }
+            (_, true) => variable.value = Value::Associative(Rc::default()),
+            (_, false) => variable.value = Value::Indexed(Rc::default()),
         }
     }
 
@@ -239,8 +277,10 @@ impl Variables {
 
     pub(super) fn unset_element(&mut self, name: &str, index: &str) {
         match self.map.get_mut(&self.resolve_nameref(name)).map(|variable| &mut variable.value) {
-            Some(Value::Associative(members)) => drop(members.remove(&(bucket(index), index.to_owned()))),
-            Some(Value::Indexed(members)) => drop(index.parse().ok().and_then(|index: i64| members.remove(&index))),
+            Some(Value::Associative(members)) => drop(Rc::make_mut(members).remove(&(bucket(index), index.to_owned()))),
+            Some(Value::Indexed(members)) => {
+                drop(index.parse().ok().and_then(|index: i64| Rc::make_mut(members).remove(&index)))
+            }
             _ => {}
         }
     }
@@ -260,7 +300,7 @@ impl Variables {
     /// The environment for a child process.
     pub(super) fn exported(&self) -> Environment {
         let text = |(name, variable): (&String, &Variable)| match &variable.value {
-            Value::Text(text) if variable.exported => Some((name.clone(), text.clone())),
+            Value::Text(text) if variable.exported => Some((name.clone(), text.to_string())),
             _ => None,
         };
         Environment { variables: self.map.iter().filter_map(text).collect(), catalogue: self.catalogue }

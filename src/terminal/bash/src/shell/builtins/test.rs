@@ -68,7 +68,7 @@ impl Shell {
             catalogue: self.catalogue(),
             cwd: &self.cwd,
             arithmetic: &|text| Ok(evaluate_arithmetic(text, &|name| self.parameter(name).unwrap_or_default())?.value),
-            is_set: &|name| self.parameter(name).is_some() || !self.variables.members(name).is_empty(),
+            is_set: &|name| self.parameter(name).is_some() || self.variables.member_count(name) > 0,
             is_terminal: &is_terminal,
             is_pipe: &is_pipe,
         })
