@@ -105,7 +105,7 @@ fn run_in_bash(script: &str, stdin: &str) -> Vec<String> {
     result(&output.stdout, &output.stderr, output.status.code().unwrap_or(255))
 }
 
-fn run_in_ottla(script: &str, stdin: &str) -> Vec<String> {
+pub(crate) fn run_in_ottla(script: &str, stdin: &str) -> Vec<String> {
     let mut world = World::new(WorldConfig::default());
     let host = world.add_host("laptop");
     world.watch();
