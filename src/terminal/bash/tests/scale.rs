@@ -20,7 +20,8 @@ fn check_stopped(script: &str, reason: &str) {
 
 #[test]
 fn jq_groups_many_records() {
-    check("jq -sc 'group_by(.k) | map({k: .[0].k, n: length}) | last'", &records(), r#"{"k":"k9","n":10000}"#);
+    let wider = records().replace('}', r#","v":1,"w":2}"#);
+    check("jq -sc 'group_by(.k) | map({k: .[0].k, n: length}) | last'", &wider, r#"{"k":"k9","n":10000}"#);
 }
 
 #[test]
