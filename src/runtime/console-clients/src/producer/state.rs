@@ -6,6 +6,7 @@ use super::{
     reader::LineReader,
 };
 use crate::plugin::{ReaderClass, RecordReader};
+use bytes::BytesMut;
 use ottla_client::{JavaError, Producer, ProducerEvent, ProducerRecord, SendId};
 use ottla_command::program::Invocation;
 use ottla_java::{Clients, Main, Script, Tool};
@@ -19,7 +20,9 @@ const CALLBACK: &str = "org.apache.kafka.clients.producer.internals.ErrorLogging
 #[derive(Clone, Debug, Default)]
 pub struct ConsoleProducer {
     running: Option<Running>,
-    stdin_buffer: Vec<u8>,
+    stdin_buffer: BytesMut,
+    /// The number of bytes at the start of `stdin_buffer` that are known to have no newline.
+    searched: usize,
     end_of_input: bool,
     plugin_class: Option<ReaderClass>,
 }
@@ -154,13 +157,17 @@ impl ConsoleProducer {
 
     /// Takes the next complete line from the input buffer. At end of input, the last line does not need a newline.
     fn next_line(&mut self) -> Option<String> {
-        let end = self.stdin_buffer.iter().position(|b| *b == b'\n');
-        let line: Vec<u8> = match end {
-            Some(end) => self.stdin_buffer.drain(..=end).take(end).collect(),
-            None if self.end_of_input && !self.stdin_buffer.is_empty() => std::mem::take(&mut self.stdin_buffer),
-            None => return None,
+        let from = std::mem::take(&mut self.searched);
+        let line = match self.stdin_buffer[from..].iter().position(|b| *b == b'\n') {
+            Some(at) => self.stdin_buffer.split_to(from + at + 1),
+            None if self.end_of_input && !self.stdin_buffer.is_empty() => self.stdin_buffer.split(),
+            None => {
+                self.searched = self.stdin_buffer.len();
+                return None;
+            }
         };
-        let line = line.strip_suffix(b"\r").unwrap_or(&line);
+        let line = line.strip_suffix(b"\n").unwrap_or(&line);
+        let line = line.strip_suffix(b"\r").unwrap_or(line);
         Some(String::from_utf8_lossy(line).into_owned())
     }
 

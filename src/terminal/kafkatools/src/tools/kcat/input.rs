@@ -1,6 +1,7 @@
 //! Input buffering for `kcat -P`. C's `fread` returns only after 1024 bytes or at end of file, so short typed input is held
 //! until Ctrl-D.
 
+use bytes::{Buf, Bytes, BytesMut};
 use std::collections::VecDeque;
 
 /// The size of each `fread`.
@@ -22,7 +23,9 @@ pub(super) struct InputBuffer {
     files: VecDeque<Vec<u8>>,
     unread: Vec<u8>,
     /// Bytes returned by `fread` but not yet split into records.
-    read: Vec<u8>,
+    read: BytesMut,
+    /// The number of bytes at the start of `read` in which no delimiter begins.
+    searched: usize,
     is_terminal: bool,
     /// Set after the first Ctrl-D. Later lines arrive immediately, because the stream's EOF flag stays set.
     saw_eof: bool,
@@ -38,7 +41,7 @@ impl InputBuffer {
 
     /// Creates a buffer that splits a file's contents at the delimiter (`-l`).
     pub(super) fn lines(read: Vec<u8>) -> InputBuffer {
-        InputBuffer { read, has_ended: true, ..InputBuffer::default() }
+        InputBuffer { read: Bytes::from(read).into(), has_ended: true, ..InputBuffer::default() }
     }
 
     /// Creates a buffer that yields one record per file. Empty files are skipped.
@@ -51,14 +54,14 @@ impl InputBuffer {
     pub(super) fn push(&mut self, data: &[u8]) {
         self.unread.extend_from_slice(data);
         let readable = if self.saw_eof { self.unread.len() } else { self.unread.len() / READ_BYTES * READ_BYTES };
-        self.read.extend(self.unread.drain(..readable));
+        self.read.extend_from_slice(self.unread.drain(..readable).as_slice());
     }
 
     /// Handles end of file. On a terminal, Ctrl-D with pending input only flushes that input.
     pub(super) fn end(&mut self) {
         self.has_ended = !self.is_terminal || self.unread.is_empty();
         self.saw_eof = true;
-        self.read.append(&mut self.unread);
+        self.read.extend_from_slice(&std::mem::take(&mut self.unread));
     }
 
     /// Whether kcat has data to process or has reached end of file.
@@ -77,7 +80,8 @@ impl InputBuffer {
         if self.read.len() <= buffered_bytes {
             return None;
         }
-        self.read.drain(..buffered_bytes);
+        self.read.advance(buffered_bytes);
+        self.searched = self.searched.saturating_sub(buffered_bytes);
         self.next_record(delimiter)
     }
 
@@ -92,15 +96,19 @@ impl InputBuffer {
             return Some(RawRecord { bytes, is_file: true });
         }
         loop {
-            let found = self.read.windows(delimiter.len().max(1)).position(|window| window == delimiter);
+            let from = std::mem::take(&mut self.searched);
+            let found = self.read[from..].windows(delimiter.len().max(1)).position(|window| window == delimiter);
             let bytes = match found {
                 Some(at) => {
-                    let mut raw: Vec<u8> = self.read.drain(..at + delimiter.len()).collect();
-                    raw.truncate(at);
+                    let raw = self.read[..from + at].to_vec();
+                    self.read.advance(raw.len() + delimiter.len());
                     raw
                 }
-                None if self.has_ended => std::mem::take(&mut self.read),
-                None => return None,
+                None if self.has_ended => std::mem::take(&mut self.read).to_vec(),
+                None => {
+                    self.searched = self.read.len().saturating_sub(delimiter.len());
+                    return None;
+                }
             };
             if !bytes.is_empty() {
                 return Some(RawRecord { bytes, is_file: false });
@@ -130,6 +138,17 @@ mod tests {
         assert_eq!(drain_records(&mut typed), ["two"]);
         typed.end();
         assert!(typed.has_ended && drain_records(&mut typed).is_empty());
+    }
+
+    #[test]
+    fn a_delimiter_can_span_two_blocks() {
+        let mut piped = InputBuffer::new(false);
+        piped.push(&[&[b'a'; READ_BYTES - 1][..], b"-"].concat());
+        assert_eq!(piped.next_record(b"--"), None);
+        piped.push(b"-b");
+        piped.end();
+        let lengths = std::iter::from_fn(|| piped.next_record(b"--").map(|raw| raw.bytes.len()));
+        assert_eq!(lengths.collect::<Vec<_>>(), [READ_BYTES - 1, 1]);
     }
 
     #[test]
