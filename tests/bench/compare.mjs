@@ -14,7 +14,7 @@ import { Trial } from './trial.mjs';
  */
 
 /**
- * A stage of a case, or its failure.
+ * The result of one stage of a case.
  * @typedef {{ title: string, n: number, usual?: Sample, large?: Sample, note?: string, failure?: string }} Row
  */
 
@@ -31,22 +31,24 @@ const REPEAT_MS = 700;
 const MAX_RUNS = 3;
 
 /**
- * Returns the lowest sample of each stage.
+ * Returns the last trial, with the lowest sample of each stage.
  * @param {Case} benchmark
  * @param {() => Trial} newTrial
  */
 async function lowest(benchmark, newTrial) {
-  /** @type {Map<string, Sample>} */
-  const best = new Map();
   const deadline = performance.now() + REPEAT_MS;
-  for (let run = 0; run < MAX_RUNS && performance.now() < deadline; run += 1) {
+  /** @type {Trial | undefined} */
+  let previous;
+  for (let run = 1; ; run += 1) {
     const trial = newTrial();
     await trial.run(benchmark.run);
-    for (const [stage, sample] of trial.samples) {
-      if (sample.cpu < (best.get(stage)?.cpu ?? Infinity)) best.set(stage, sample);
+    if (!trial.hasFinished) return trial;
+    for (const [stage, sample] of previous?.samples ?? []) {
+      if (sample.cpu < (trial.samples.get(stage)?.cpu ?? 0)) trial.samples.set(stage, sample);
     }
+    if (run === MAX_RUNS || performance.now() > deadline) return trial;
+    previous = trial;
   }
-  return best;
 }
 
 /**
@@ -58,23 +60,25 @@ async function lowest(benchmark, newTrial) {
 export async function compare(benchmark, title, { seed, scale }) {
   const percent = benchmark.isExact ? 100 : new Random(seed, `size of ${benchmark.name}`).between(80, 120);
   const n = Math.max(1, Math.round(benchmark.size * scale * percent / 100));
-  /** @type {(size: number, limitOf: (stage: string) => number) => Promise<Map<string, Sample>>} */
+  /** @type {(size: number, limitOf: (stage: string) => number) => Promise<Trial>} */
   const measure = (size, limitOf) => lowest(benchmark, () => new Trial(size, new Random(seed, benchmark.name), limitOf));
 
-  let usual;
-  let large;
-  try {
-    const samples = usual = await measure(n, () => USUAL_LIMIT_SECONDS * Math.max(1, scale));
-    if (!usual.values().some(({ isStopped }) => isStopped)) {
-      large = await measure(GROWTH * n, (stage) => Math.max(MIN_LIMIT_SECONDS, STOP_RATIO * (samples.get(stage)?.cpu ?? 0)));
-    }
-  } catch (error) {
-    const failure = `with ${usual ? GROWTH * n : n}: ${error instanceof Error ? error.message : error}`;
-    return [{ title, n, usual: usual?.get(''), failure }];
-  }
-  return [...usual].map(([stage, sample]) => {
-    const grown = large?.get(stage);
-    const note = grown && !grown.isStopped ? benchmark.note?.(grown, GROWTH * n) : undefined;
-    return { title: stage ? `${title}: ${stage}` : title, n, usual: sample, large: grown, note };
+  const usual = await measure(n, () => USUAL_LIMIT_SECONDS * Math.max(1, scale));
+  /** @param {string} stage */
+  const limitOf = (stage) => Math.max(MIN_LIMIT_SECONDS, STOP_RATIO * (usual.samples.get(stage)?.cpu ?? 0));
+  const large = usual.hasFinished ? await measure(GROWTH * n, limitOf) : undefined;
+
+  const failure = usual.failure ?? large?.failure;
+  const stages = new Set([...usual.samples.keys(), ...failure ? [failure.stage] : []]);
+  return Array.from(stages, (stage) => {
+    const grown = large?.samples.get(stage);
+    return {
+      title: stage ? `${title}: ${stage}` : title,
+      n,
+      usual: usual.samples.get(stage),
+      large: grown,
+      note: grown ? benchmark.note?.(grown, GROWTH * n) : 'not reached',
+      failure: stage === failure?.stage ? failure.message : undefined,
+    };
   });
 }

@@ -2,12 +2,26 @@
 // The program behind `cargo xtask bench`, which builds the site and the binary first. It needs Linux, for `/proc`.
 import { randomInt } from 'node:crypto';
 import { parseArgs } from 'node:util';
+import { APPLICATION_SCRIPTS } from './application-scripts.mjs';
+import { COMMAND_CASES } from './command-cases.mjs';
 import { compare } from './compare.mjs';
-import { closeBrowser } from './page.mjs';
+import { KAFKA_SCRIPTS } from './kafka-scripts.mjs';
+import { closeBrowser, openPageShell } from './page.mjs';
 import { PAGE_CASES } from './page-cases.mjs';
 import { formatRow, formatTable } from './report.mjs';
+import { scriptCases } from './script.mjs';
+import { SERVE_CASES } from './serve-cases.mjs';
+import { openSh } from './sh.mjs';
+import { SHELL_SCRIPTS } from './shell-scripts.mjs';
 
-const CASES = [...PAGE_CASES];
+const SCRIPTS = [...SHELL_SCRIPTS, ...KAFKA_SCRIPTS, ...APPLICATION_SCRIPTS];
+const CASES = [
+  ...scriptCases(SCRIPTS, 'sh', openSh),
+  ...SERVE_CASES,
+  ...COMMAND_CASES,
+  ...scriptCases(SCRIPTS, 'page', openPageShell),
+  ...PAGE_CASES,
+];
 
 const { values: options, positionals: filters } = parseArgs({
   allowPositionals: true,

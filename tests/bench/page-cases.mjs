@@ -1,11 +1,14 @@
 // @ts-check
-// The cases that only the page has: long runs, reloads and rewinds.
+// The cases that only the page has: long runs, reloads and rewinds, and its forms of the export and the Compose check.
 import assert from 'node:assert/strict';
-import { openTimeline } from '../e2e/controls.mjs';
+import { stat } from 'node:fs/promises';
+import { mainMenu, openTimeline, selectTerminal } from '../e2e/controls.mjs';
 import { applied } from '../e2e/engine.mjs';
 import { saved } from '../e2e/stored.mjs';
-import { SERVER, enter } from '../e2e/terminal.mjs';
-import { RENDERER, openSandbox, request, runLine } from './page.mjs';
+import { enter } from '../e2e/terminal.mjs';
+import { composeFile } from './command-cases.mjs';
+import { CONSUMER, COUNT, SERVER, TOPICS, create, produce } from './kafka-commands.mjs';
+import { RENDERER, openPage, openSandbox, request, runLine } from './page.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 /** @typedef {import('./trial.mjs').Trial} Trial */
@@ -14,14 +17,6 @@ const MINUTE_MS = 60_000;
 const WEEK_MINUTES = 7 * 24 * 60;
 const RECORDS_PER_SECOND = 10;
 const REWINDS = 5;
-
-const CREATE = `kafka-topics.sh ${SERVER} --create --topic t --partitions 3 --replication-factor 3`;
-const COUNT = `kafka-get-offsets.sh ${SERVER} --topic t | awk -F: '{ n += $3 } END { print n }'`;
-
-/** @type {(records: number, bytes: number, rate?: number) => string} */
-const produce = (records, bytes, rate = -1) => (
-  `kafka-producer-perf-test.sh ${SERVER} --topic t --num-records ${records} --record-size ${bytes} --throughput ${rate}`
-);
 
 /** @param {Page} page */
 const nowMs = async (page) => Number(await page.locator('.screen').getAttribute('data-now-ms'));
@@ -123,9 +118,9 @@ const CASES = [
     note: ({ cpu }, minutes) => `${(cpu * WEEK_MINUTES / minutes).toFixed(0)} CPU s per virtual week`,
     async run(trial) {
       const page = await openSandbox(trial);
-      await runLine(page, `${CREATE} && ${produce(100, trial.random.between(80, 120))}`);
+      await runLine(page, `${create()} && ${produce(100, trial.random.between(80, 120))}`);
       await timeStretch(trial, page);
-      assert.ok((await runLine(page, `kafka-topics.sh ${SERVER} --list`)).includes('t'), 'The topic is gone.');
+      assert.ok((await runLine(page, `${TOPICS} --list`)).includes('t'), 'The topic is gone.');
     },
   },
   {
@@ -134,11 +129,12 @@ const CASES = [
     isExact: true,
     async run(trial) {
       const page = await openSandbox(trial);
-      await runLine(page, CREATE);
+      await runLine(page, create());
       await request(page, { clock: { speed: 1000 } });
       await enter(page, 1, produce(1e9, trial.random.between(80, 120), RECORDS_PER_SECOND));
-      await enter(page, 2, `kafka-console-consumer.sh ${SERVER} --topic t --group g --from-beginning`);
+      await enter(page, 2, `${CONSUMER} --group g`);
       await timeStretch(trial, page);
+      await selectTerminal(page, 3);
       const committed = `kafka-consumer-groups.sh ${SERVER} --describe --group g | awk '$2 == "t" { n += $4 } END { print n }'`;
       await runLine(page, `[ $(${committed}) -ge ${(trial.n * 60 - 10) * RECORDS_PER_SECOND} ]`, 3);
       await timeRewinds(trial, page);
@@ -151,11 +147,41 @@ const CASES = [
     async run(trial) {
       const page = await openSandbox(trial);
       const records = trial.n * 10;
-      await runLine(page, CREATE);
+      await runLine(page, create());
       await trial.time(RENDERER, () => runLine(page, produce(records, 100_000)));
       await pause(page);
       await timeReload(trial, page);
       assert.ok((await runLine(page, COUNT)).includes(String(records)), 'Records are missing.');
+    },
+  },
+  {
+    name: 'export',
+    size: 10_000,
+    async run(trial) {
+      const page = await openSandbox(trial);
+      const bytes = trial.random.between(80, 120);
+      await runLine(page, `${create()} && ${produce(trial.n, bytes)}`);
+      await pause(page);
+      await mainMenu(page, 'Settings');
+      const button = page.getByRole('button', { name: 'Export to real Kafka' });
+      const [download] = await trial.time(RENDERER, () => Promise.all([page.waitForEvent('download'), button.click()]));
+      assert.ok((await stat(await download.path())).size > trial.n * bytes, 'Records are missing.');
+    },
+  },
+  {
+    name: 'compose-check',
+    size: 400,
+    async run(trial) {
+      // As in `page.mjs`, this import reads the built site.
+      const { paste } = await import('../e2e/compose.mjs');
+      const page = await openPage(trial, 'compose.html');
+      await page.getByRole('textbox').waitFor();
+      await page.waitForLoadState('networkidle');
+      const file = composeFile(trial);
+      await trial.time(RENDERER, async () => {
+        await page.evaluate(paste, file);
+        await page.locator('.compose:is([data-state=works], [data-state=fails])').waitFor();
+      });
     },
   },
 ];

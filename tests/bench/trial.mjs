@@ -21,6 +21,14 @@ export class Trial {
   samples = new Map();
   /** Disposed when the run ends, which also ends any work that is stuck. */
   resources = new AsyncDisposableStack();
+  /** Whether all steps have succeeded. */
+  hasFinished = false;
+  /**
+   * The error that ended the run, and the stage that was being run or checked.
+   * @type {{ stage: string, message: string } | undefined}
+   */
+  failure;
+  #stage = '';
   #limitOf;
   /** @type {PromiseWithResolvers<void>} */
   #end = Promise.withResolvers();
@@ -39,13 +47,16 @@ export class Trial {
   }
 
   /**
-   * Resolves once `steps` have finished or a stage has been stopped.
+   * Resolves once `steps` have finished or failed, or a stage has been stopped.
    * @param {(trial: Trial) => Promise<void>} steps
    */
   async run(steps) {
     this.#watchUntimedSteps();
     try {
-      await Promise.race([steps(this), this.#end.promise]);
+      this.hasFinished = await Promise.race([steps(this).then(() => true), this.#end.promise.then(() => false)]);
+    } catch (error) {
+      this.failure = { stage: this.#stage, message: `at size ${this.n}: ${error instanceof Error ? error.message : error}` };
+      this.samples.delete(this.#stage);
     } finally {
       await this.resources.disposeAsync();
       clearTimeout(this.#watchdog);
@@ -60,6 +71,7 @@ export class Trial {
    */
   async time(subject, work, stage = '') {
     clearTimeout(this.#watchdog);
+    this.#stage = stage;
     const limit = this.#limitOf(stage);
     const meter = new Meter(subject);
     const timer = setInterval(() => {

@@ -9,7 +9,7 @@ const UNLINTED = [
   'tests/e2e/first.mjs', 'tests/e2e/kill.bench.mjs', 'tests/e2e/lab.test.mjs', 'tests/e2e/learner.mjs',
   'tests/e2e/lesson-menus.test.mjs', 'tests/e2e/lesson.test.mjs', 'tests/e2e/links.test.mjs',
   'tests/e2e/offline.test.mjs', 'tests/e2e/page.test.mjs', 'tests/e2e/policy.test.mjs',
-  'tests/e2e/rewind.bench.mjs', 'tests/e2e/run.test.mjs', 'tests/e2e/server.mjs', 'tests/e2e/site.mjs',
+  'tests/e2e/run.test.mjs', 'tests/e2e/server.mjs', 'tests/e2e/site.mjs',
   'tests/e2e/stage.test.mjs', 'tests/e2e/steps.test.mjs', 'tests/e2e/storage.test.mjs', 'tests/e2e/story.test.mjs',
   'tests/e2e/tabs.test.mjs', 'tests/e2e/terminal.mjs', 'tests/e2e/time.test.mjs', 'tests/e2e/tokens.test.mjs',
   'tests/e2e/typing.test.mjs', 'tests/e2e/ui.test.mjs', 'tests/e2e/watch.test.mjs', 'tests/e2e/why.test.mjs',

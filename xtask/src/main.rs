@@ -128,10 +128,7 @@ fn test_tasks() -> Vec<Task> {
 
 fn bench_tasks() -> Vec<Task> {
     vec![
-        (
-            Command::new("bench-wasm").about("Run the wasm tests with release optimizations and print their timings"),
-            |_| browser::wasm_benchmark(),
-        ),
+        (bench::command(), |args| bench::run_cases(args, &values(args, "FILTERS"))),
         (
             Command::new("bench-page").about("Measure the site in Chromium").args([bench::page_mode(), quick()]),
             |args| bench::page(profile(args), value(args, "MODE").unwrap_or_default()),
@@ -190,6 +187,7 @@ mod tests {
             "package --check",
             "storyboard first-records acks --phone",
             "storyboard --all",
+            "bench sh page/kcat --seed 7 --scale 0.1",
             "bench-page console --quick",
             "tidy",
         ] {

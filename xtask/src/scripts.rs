@@ -77,13 +77,13 @@ pub(crate) fn npm_command() -> Result<()> {
     run("npm command", Command::new("node").args(["--test", "tests/install/command.test.mjs"]).current_dir(root()))
 }
 
-/// Checks that the library bundles match their lock file, and the JavaScript outside `tests/` against its JSDoc types.
+/// Checks that the library bundles match their lock file, and the JavaScript outside the tests against its JSDoc types.
 pub(crate) fn types() -> Result<()> {
     let bundles = root().join("tools/bundles");
     setup::node_packages_in(&bundles)?;
     run("library bundles", Command::new("npm").args(["run", "--silent", "check"]).current_dir(bundles))?;
     let tsc = setup::end_to_end_dir().join("node_modules/.bin/tsc");
-    for project in ["page", "service-worker"] {
+    for project in ["page", "service-worker", "bench"] {
         let project = root().join(format!("tests/types/{project}.json"));
         run("JavaScript types", Command::new(&tsc).arg("--project").arg(project))?;
     }

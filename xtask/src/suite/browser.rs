@@ -14,12 +14,6 @@ const WHOLE_COURSE_TIMEOUT: &str = "--test-timeout=7200000";
 /// The storyboard of the pages that are not lessons, which include those of `ottla serve`.
 const PAGES: &str = "pages";
 
-/// Provides the tools and runs the root package's tests in Chromium, with the site's optimizations.
-pub(crate) fn wasm_benchmark() -> Result<()> {
-    needs::provide_all(&[Need::Chromium, Need::TestTools])?;
-    wasm(&["--profile", "site"])
-}
-
 /// Builds the site and runs the end-to-end tests in `files`, or all of them.
 pub(crate) fn end_to_end_command(profile: Profile, files: &[&str]) -> Result<()> {
     needs::provide_all(&[Need::Chromium, Need::Firefox, Need::NodePackages])?;
@@ -61,13 +55,10 @@ pub(crate) fn storyboard(lessons: &[&str], size: &str) -> Result<()> {
     result
 }
 
-pub(super) fn wasm(options: &[&str]) -> Result<()> {
+pub(super) fn wasm() -> Result<()> {
     let mut command = Command::new("wasm-pack");
     command
         .args(["test", "--headless", "--chrome", ".", "--locked"])
-        .args(options)
-        // A benchmark prints its timings, which the test runner would capture.
-        .args(if options.is_empty() { &[][..] } else { &["--", "--nocapture"] })
         .current_dir(root())
         .env("PATH", tools::wasm_pack_path()?)
         .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", root().join("tests/browser/webdriver.json"));

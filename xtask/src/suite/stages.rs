@@ -64,7 +64,7 @@ pub(super) const SLOW: &[Stage] = &[
         name: "wasm",
         about: "wasm-pack test --headless --chrome",
         needs: &[Chromium, TestTools],
-        check: || browser::wasm(&[]),
+        check: browser::wasm,
     },
     Stage {
         name: "e2e-python",
