@@ -7,6 +7,6 @@ const producer = await connect(servers, 'producer');
 const consumer = await connect(servers, 'consumer', { groupId: 'copier', maxWaitTimeInMs: 500 });
 await consumer.subscribe({ topic: 'orders', fromBeginning: true });
 await consumer.run({
-  /** @param {{ message: { key: Buffer, value: Buffer } }} received */
-  eachMessage: ({ message: { key, value } }) => producer.send({ topic: 'invoices', messages: [{ key, value }] }),
+  /** @param {{ batch: { messages: { key: Buffer, value: Buffer }[] } }} received */
+  eachBatch: ({ batch }) => producer.send({ topic: 'invoices', messages: batch.messages.map(({ key, value }) => ({ key, value })) }),
 });

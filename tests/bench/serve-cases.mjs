@@ -149,11 +149,13 @@ async function compaction(trial) {
   const lines = keyedLines(trial);
   const keys = new Set(lines.match(/^\w+/gm)).size;
   await server.time(async () => {
-    await server.kcat(['-P', '-K:'], lines);
+    await server.kcat(['-P', '-K:'], `MARK:old\n${lines}MARK:new\n`);
     // The cleaner skips the active segment, so a later record must roll it.
-    await server.kcat(['-P', '-K:'], 'last:1\n');
-    await retry(async () => assert.equal(await server.countRecords('-c', String(keys + 2)), keys + 1));
+    await server.kcat(['-P', '-K:'], 'LAST:1\n');
+    // Polling for the old mark reads one batch. Counting would read the whole log each time.
+    await retry(async () => assert.notDeepEqual(await server.kcat(['-C', '-c1', '-X', 'fetch.message.max.bytes=1000']), ['old']));
   });
+  assert.equal(await server.countRecords(), keys + 2);
 }
 
 /** @type {(node: string, ...options: string[]) => (trial: Trial) => Promise<void>} */

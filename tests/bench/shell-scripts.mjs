@@ -78,7 +78,7 @@ export const SHELL_SCRIPTS = [
   },
   {
     name: 'files',
-    size: 500,
+    size: 1500,
     steps: ({ n, word }) => [
       { time: `mkdir d; for i in $(seq ${n}); do echo $i > d/${word}$i; done; cp -r d e && rm -r d && cat e/* | wc -l` },
     ],
