@@ -1,5 +1,5 @@
 // Starts the front page, and the window's program once the address asks for the lab. `www/failure.js` reports a failed start.
-import { engineForWorker, loadChunk, loadEngine } from './engine-loader.js';
+import { engineForWorker, loadChunks, loadEngine } from './engine-loader.js';
 import { EngineWorker } from './engine-worker.js';
 import { reloadWithUpdate, showFailure } from './failure.js';
 import { showHome } from './home/main.js';
@@ -21,16 +21,16 @@ const ELEMENTS = {
   'ottla-services': () => import('./services/element.js').then(({ ready }) => ready),
 };
 
-/** Downloads the window, then the engine, then the engine's lazy chunk, so that each has a slow connection to itself. */
+/** Downloads the window, then the engine, then the engine's chunks, so that each has a slow connection to itself. */
 async function boot() {
   textOf().catch(() => {}); // The lesson pane reports a failure.
   const page = fetchHalf('window');
   const progress = import('./progress/lab.js');
   progress.catch(() => {}); // Reported when the lab starts.
   const engine = page.then(loadEngine);
-  const chunk = engine.then(loadChunk);
-  chunk.catch(() => {}); // Whatever needs the failed download reports it.
-  if (!isEmbedded) page.then(loadChunk).then(enableOffline).catch(console.warn);
+  const chunks = engine.then(loadChunks);
+  chunks.catch(() => {}); // Whatever needs the failed download reports it.
+  if (!isEmbedded) page.then(loadChunks).then(enableOffline).catch(console.warn);
   const suffix = await storageSuffix();
   // What the window's program imports; see `src/site/window/src/page.rs`.
   Object.assign(globalThis, {
@@ -39,7 +39,7 @@ async function boot() {
     ottlaText: textOf,
     ottlaOwn: labOwn,
     ottlaEngine: async () => ({ engine: await engineForWorker(), suffix }),
-    ottlaEngineChunk: async () => ({ chunk: await loadChunk() }),
+    ottlaEngineChunk: async () => ({ chunks: await loadChunks() }),
     ottlaEngineFailed: (/** @type {string} */ reason) => showFailure('engine', reason),
     ottlaPythonStatus: showPythonStatus,
     ottlaReload: reloadWithUpdate,
@@ -49,7 +49,7 @@ async function boot() {
     // The Code view's mount point reports a failed download.
     ottlaCodeTask: (/** @type {[string, string, string]} */ ...task) => loadCode().then((view) => view.perform(...task), () => {}),
   });
-  await showHome(async () => [{ chunk: await chunk }, { engine: await engine, suffix }]);
+  await showHome(async () => [{ chunks: await chunks }, { engine: await engine, suffix }]);
   const [, link] = /^#\/*own\/(.+)/.exec(location.hash) ?? [];
   if (link && !await (await import('./own/open.js')).arrive(link)) return;
   Object.assign(globalThis, { ottlaProgress: (await progress).labProgress });

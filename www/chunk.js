@@ -1,19 +1,26 @@
-// The engine's lazy chunk: the functions that `src/site/worker/lazy.rules` moves out of the engine's module, and the text of the manual pages.
+// The engine's chunks: the functions that `tools/src/split` moves out of the engine's module.
 //
-// The window downloads the chunk and posts it to the worker; see www/engine-loader.js.
+// The window downloads them in this order and posts them to the worker; see www/engine-loader.js.
 
-export const CHUNK_URL = new URL('./engine_lazy.wasm', import.meta.url).href;
+/** The first has what the path Basics and the sandbox need, and the text of the manual pages. The second has everything else. */
+export const CHUNK_URLS = [
+  new URL('./engine_basics.wasm', import.meta.url).href,
+  new URL('./engine_rest.wasm', import.meta.url).href,
+];
 
 /**
- * Adds the chunk's functions to the running engine, and returns the chunk.
+ * Adds the next chunk's functions to the running engine.
  * @param {import('./program.js').Program} engine
  * @param {WebAssembly.Module} chunk
+ * @param {WebAssembly.Exports[]} linked The exports of the earlier chunks.
+ * @returns {WebAssembly.Exports}
  */
-export function linkChunk({ BUILD, exported }, chunk) {
+export function linkChunk({ BUILD, exported }, chunk, linked) {
   const [section] = WebAssembly.Module.customSections(chunk, 'build');
-  if (new TextDecoder().decode(section) !== BUILD) throw new Error(`${CHUNK_URL} does not belong to build ${BUILD}`);
-  new WebAssembly.Instance(chunk, { first: exported() });
-  return chunk;
+  if (new TextDecoder().decode(section) !== BUILD) throw new Error(`${CHUNK_URLS[linked.length]} does not belong to build ${BUILD}`);
+  // A chunk imports from the earlier modules by their numbers.
+  const imports = Object.fromEntries([exported(), ...linked].entries());
+  return new WebAssembly.Instance(chunk, imports).exports;
 }
 
 /**

@@ -1,18 +1,21 @@
-// Downloads the engine's module and its lazy chunk in the window, which passes them to every worker that it starts.
+// Downloads the engine's module and its chunks in the window, which passes them to every worker that it starts.
 //
-// The window holds both for the life of the page, so it never has to download them again after a deployment has removed them.
-import { CHUNK_URL } from './chunk.js';
+// The window holds them for the life of the page, so it never has to download them again after a deployment has removed them.
+import { CHUNK_URLS } from './chunk.js';
 import { DownloadIndicator } from './download-indicator.js';
 import { countBytes, trackEngineDownload } from './engine-progress.js';
 import { compile, fetchHalf, twice } from './program.js';
 import { isServedOffline } from './storage.js';
 
-/** The pause between attempts to download the chunk. */
+/** The pause between attempts to download a chunk. */
 const RETRY_MS = 5_000;
-/** A shorter wait for the chunk is not shown. */
+/** A shorter wait for a chunk is not shown. */
 const UNNOTICED_MS = 300;
-/** The uncompressed size of the chunk, which the build fills in. */
-const CHUNK_BYTES = 0;
+/** The uncompressed sizes of the chunks, which the build fills in. */
+const BASICS_BYTES = 0;
+const REST_BYTES = 0;
+/** The address of the lesson that needs no chunk. */
+const FIRST_LESSON = /^#\/*lesson\/first-records\b/;
 
 const indicator = new DownloadIndicator('chunk', {
   loading: 'Downloading the rest of the Kafka engine…',
@@ -21,48 +24,60 @@ const indicator = new DownloadIndicator('chunk', {
 
 /** @type {Promise<import('./program.js').Half> | undefined} */
 let engine;
-/** @type {Promise<WebAssembly.Module> | undefined} */
-let chunk;
-/** @type {{ state: 'loading' | 'failed' | 'ready', fraction?: number }} */
-let chunkStatus = { state: 'loading' };
+/** @type {Promise<WebAssembly.Module[]>[]} For each chunk whose download has been asked for, the chunks up to it. */
+const downloads = [];
+/** The number of chunks that have arrived, the bytes of each so far, and whether the last attempt failed. */
+const progress = { arrived: 0, bytes: CHUNK_URLS.map(() => 0), hasFailed: false };
+/** The number of chunks that the lab is waiting for. */
+let awaited = 0;
 let isFirstWorker = true;
-let isWorkerWaiting = false;
 
 /**
  * The module for a new worker.
  *
- * Only the first worker of a page that came from the network starts before the chunk is there. A cached chunk costs no noticeable wait, and
- * a later worker opens a saved lab, which needs the chunk.
+ * Only the first worker of a page that came from the network starts before all chunks are there. Cached chunks cost no noticeable wait, and
+ * a later worker opens a saved lab, which needs them. A worker that misses a chunk is replaced only when all have arrived, so every
+ * lab but the first lesson's starts with the first chunk.
  */
 export async function engineForWorker() {
   const half = await loadEngine();
-  const needsChunk = !isFirstWorker || isServedOffline();
+  const needsAll = !isFirstWorker || isServedOffline();
   isFirstWorker = false;
-  if (needsChunk) await waitForChunk();
+  if (needsAll) await waitForChunks();
+  else if (!FIRST_LESSON.test(location.hash)) await waitForFirst(1);
   return half;
 }
 
-/** Like `loadChunk`, and shows the download, because the lab cannot continue without it. */
-export function waitForChunk() {
+/** Like `loadChunks`, and shows the download, because the lab cannot continue without it. */
+export const waitForChunks = () => waitForFirst(CHUNK_URLS.length);
+
+/** All chunks. They follow the engine's module one at a time, and each is retried until it arrives. */
+export const loadChunks = () => loadFirst(CHUNK_URLS.length);
+
+/** @param {number} count */
+function waitForFirst(count) {
   setTimeout(() => {
-    isWorkerWaiting = true;
-    report(chunkStatus);
+    awaited = Math.max(awaited, count);
+    report();
   }, UNNOTICED_MS);
-  return loadChunk();
+  return loadFirst(count);
 }
 
-/** @param {typeof chunkStatus} status */
-function report(status) {
-  // The last bytes may be counted after the module has been compiled.
-  if (chunkStatus.state !== 'ready') chunkStatus = status;
-  if (chunkStatus.state === 'ready') indicator.hide();
-  else if (isWorkerWaiting) indicator.show(chunkStatus.state, chunkStatus.fraction);
+/**
+ * @param {number} count
+ * @returns {Promise<WebAssembly.Module[]>} So many chunks, from the first.
+ */
+export function loadFirst(count) {
+  if (count === 0) return loadEngine().then(() => [], () => []);
+  downloads[count - 1] ??= loadFirst(count - 1).then(async (earlier) => [...earlier, await downloadChunk(count - 1)]);
+  return downloads[count - 1];
 }
 
-/** @returns {Promise<WebAssembly.Module>} The chunk. It follows the engine's module, and is retried until it arrives. */
-export function loadChunk() {
-  chunk ??= downloadChunk();
-  return chunk;
+function report() {
+  const total = (/** @type {number[]} */ bytes) => bytes.slice(0, awaited).reduce((sum, size) => sum + size, 0);
+  if (progress.arrived >= awaited) indicator.hide();
+  else if (progress.hasFailed) indicator.show('failed');
+  else indicator.show('loading', total(progress.bytes) / total([BASICS_BYTES, REST_BYTES]));
 }
 
 /** The engine's module. After a failed download, the next call tries again. */
@@ -74,19 +89,24 @@ export function loadEngine() {
   return engine;
 }
 
-async function downloadChunk() {
-  await loadEngine().catch(() => {});
-  const track = (/** @type {Response} */ response) => {
-    countBytes(response, (bytes) => report({ state: 'loading', fraction: bytes / CHUNK_BYTES }));
-  };
+/** @param {number} index */
+async function downloadChunk(index) {
+  const track = (/** @type {Response} */ response) => countBytes(response, (bytes) => {
+    progress.bytes[index] = bytes;
+    progress.hasFailed = false;
+    report();
+  });
   for (;;) {
     try {
-      const module = await twice((query) => compile(new URL(CHUNK_URL + query), track));
-      report({ state: 'ready' });
+      const module = await twice((query) => compile(new URL(CHUNK_URLS[index] + query), track));
+      progress.arrived += 1;
+      progress.hasFailed = false;
+      report();
       return module;
     } catch (error) {
       console.warn(error);
-      report({ state: 'failed' });
+      progress.hasFailed = true;
+      report();
       await new Promise((resolve) => { setTimeout(resolve, RETRY_MS); });
     }
   }

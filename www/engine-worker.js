@@ -1,8 +1,8 @@
 // The engine's worker, as the window's program sees it.
 //
-// A worker that needs the lazy chunk before it has arrived ends with a record of its run; see `src/site/worker/src/host/handover.rs`. This
-// class then waits for the chunk and starts another worker, which continues the run. The window's program sees only a pause.
-import { waitForChunk } from './engine-loader.js';
+// A worker that needs a chunk before it has arrived ends with a record of its run; see `src/site/worker/src/host/handover.rs`. This
+// class then waits for all chunks and starts another worker, which continues the run. The window's program sees only a pause.
+import { loadFirst, waitForChunks } from './engine-loader.js';
 import { partsOf } from './texts.js';
 
 export class EngineWorker {
@@ -15,13 +15,13 @@ export class EngineWorker {
   #worker = this.#start();
   /** @type {object | undefined} The message with the engine's module. */
   #startMessage;
-  /** @type {string[] | undefined} Every request, until the worker has the chunk. */
+  /** @type {string[] | undefined} Every request, until the worker has all chunks. */
   #requests = [];
   /** @type {(string | File)[] | undefined} The messages that wait for the next worker. */
   #backlog;
   #isTerminated = false;
 
-  /** @param {string | File | object} message A request, a lab file, the engine's module or the chunk. */
+  /** @param {string | File | object} message A request, a lab file, the engine's module or the chunks. */
   postMessage(message) {
     if (typeof message === 'object' && 'engine' in message) this.#startMessage = message;
     if (typeof message === 'string') this.#requests?.push(message);
@@ -38,6 +38,8 @@ export class EngineWorker {
     const worker = new Worker(new URL('./worker.js', import.meta.url), { type: 'module', name: 'engine' });
     worker.onmessage = (event) => this.#receive(event);
     worker.onerror = (event) => this.onerror?.(event);
+    // The window's program posts the chunks only once all have arrived.
+    loadFirst(1).then((chunks) => worker.postMessage({ chunks }));
     return worker;
   }
 
@@ -51,9 +53,9 @@ export class EngineWorker {
   #receive(event) {
     const { data } = event;
     if (data.handover) this.#replace(data.handover);
-    else if (data.waitsForChunk) waitForChunk();
+    else if (data.waitsForChunks) waitForChunks();
     else if (data.wantsLesson) this.#sendLesson(data.wantsLesson);
-    else if (data.hasChunk) this.#requests = undefined;
+    else if (data.hasChunks) this.#requests = undefined;
     else if (data === '"Ready"' && this.#backlog) this.#sendBacklog();
     else this.onmessage?.(event);
   }
@@ -63,10 +65,10 @@ export class EngineWorker {
     this.#stop();
     this.#backlog = this.#requests?.slice(JSON.parse(handover).received) ?? [];
     this.#requests = undefined;
-    const chunk = await waitForChunk();
+    const chunks = await waitForChunks();
     if (this.#isTerminated) return;
     this.#worker = this.#start();
-    this.#worker.postMessage({ ...this.#startMessage, chunk, handover });
+    this.#worker.postMessage({ ...this.#startMessage, chunks, handover });
   }
 
   /** @param {string} id An own lesson, which only the window can prepare. */

@@ -1,5 +1,5 @@
-// The engine's dedicated worker. The window posts the engine's module as the first message, and the lazy chunk as soon as it has it.
-import { linkChunk, manualText } from './chunk.js';
+// The engine's dedicated worker. The window posts the engine's module and the chunks as soon as it has them.
+import { CHUNK_URLS, linkChunk, manualText } from './chunk.js';
 import * as python from './interpreter/python.js';
 import { start } from './program.js';
 import { pollLab, receiveLab } from './texts.js';
@@ -18,32 +18,33 @@ addEventListener('unhandledrejection', (event) => {
   if (event.reason instanceof WebAssembly.RuntimeError) fail(event.reason);
 });
 
-/** @type {WebAssembly.Module | undefined} */
-let chunk;
-/** @type {WebAssembly.Module | undefined} */
-let linked;
+/** @type {WebAssembly.Module[]} The chunks that have arrived. */
+let chunks = [];
+/** @type {WebAssembly.Exports[]} The exports of those that the engine has needed. */
+const linked = [];
+const hasChunks = () => chunks.length === CHUNK_URLS.length;
 /** @type {(() => string) | undefined} Returns the record from which another worker continues the run. */
 let recordOfRun;
 
-/** Ends the worker for lack of the chunk. `www/engine-worker.js` starts another when it has arrived. */
+/** Ends the worker for lack of a chunk. `www/engine-worker.js` starts another when all have arrived. */
 function handOver() {
   postMessage({ handover: recordOfRun?.() });
   close();
   // The exception abandons the engine in the middle of a call. Neither it nor what follows from it is a fault to report.
   for (const type of ['error', 'unhandledrejection']) addEventListener(type, (event) => event.preventDefault());
   console.error = () => {};
-  return new Error('the engine needs its lazy chunk');
+  return new Error('the engine needs a chunk');
 }
 
 /**
- * Called by the engine before it uses a lazy function or a manual page. Returns the chunk.
+ * Links the next chunk. The engine calls it until it has the function that it needs.
  * @param {import('./program.js').Program} script
  */
 function link(script) {
+  const chunk = chunks[linked.length];
   if (!chunk) throw handOver();
   try {
-    linked ??= linkChunk(script, chunk);
-    return linked;
+    linked.push(linkChunk(script, chunk, linked));
   } catch (cause) {
     // The exception abandons the engine in the middle of a call, so the worker must end even if a promise swallows it.
     const reason = `a part of the engine could not be loaded (${cause})`;
@@ -56,16 +57,16 @@ function link(script) {
 }
 
 addEventListener('message', async ({ data }) => {
-  if (data?.chunk) {
-    chunk = data.chunk;
-    postMessage({ hasChunk: true });
+  if (data?.chunks?.length > chunks.length) {
+    chunks = data.chunks;
+    if (hasChunks()) postMessage({ hasChunks: true });
   }
   if (data?.lesson) receiveLab(data.lesson);
   if (!data?.engine) return;
   Object.assign(globalThis, { ottlaStorageSuffix: data.suffix, ottlaPython: python, ottlaPollLesson: pollLab });
   Object.assign(globalThis, {
-    ottlaHasChunk: () => chunk !== undefined,
-    ottlaShowChunkWait: () => postMessage({ waitsForChunk: true }),
+    ottlaHasChunk: hasChunks,
+    ottlaShowChunkWait: () => postMessage({ waitsForChunks: true }),
     ottlaExchangeHandover(/** @type {() => string} */ record) {
       recordOfRun = record;
       return data.handover;
@@ -78,7 +79,10 @@ addEventListener('message', async ({ data }) => {
       exported = script;
       Object.assign(globalThis, {
         ottlaLinkChunk: () => link(script),
-        ottlaManualText: (/** @type {string} */ key) => manualText(link(script), key),
+        ottlaManualText(/** @type {string} */ key) {
+          if (linked.length === 0) link(script);
+          return manualText(chunks[0], key);
+        },
       });
     });
     if (data.runner === 'experiment') (await import('./experiment/runner.js')).serve(exported, data.argument);

@@ -47,7 +47,7 @@ async function visit(network) {
   await page.locator(INPUT).press('Enter');
   await page.waitForFunction((answer) => document.querySelector('[role=log]').textContent.includes(answer), FIRST_ANSWER);
   const answer = await now();
-  const sent = new Map([...site.sent].filter(([file]) => !file.startsWith('engine_lazy-'))); // the first lesson does not wait for the lazy chunk
+  const sent = new Map([...site.sent].filter(([file]) => !/^engine_(basics|rest)-/.test(file))); // the first lesson does not wait for the chunks
   const tool = (name) => `kafka-console-${name}.sh --bootstrap-server localhost:9092 --topic greetings`;
   for (const [number, line] of [[1, tool('producer')], [1, 'hello'], [2, `${tool('consumer')} --from-beginning`]]) await enter(page, number, line);
   await page.waitForFunction(() => document.querySelector('[aria-label="Terminal 2 output"]').textContent.includes('hello'));

@@ -99,7 +99,7 @@ test('a lab that is removed while it waits for the lazy chunk logs no error', ON
   const { page, frame, errors } = await read(t);
   await mainMenu(frame, 'Share');
   const link = await frame.locator('.share-link', { hasText: '#/run/' }).innerText();
-  await page.context().route('**/engine_lazy-*', () => {});
+  await page.context().route('**/engine_rest-*', () => {});
   const lab = page.locator('ottla-lab');
   await lab.evaluate((element, value) => element.setAttribute('run', value), link);
   await frame.locator('[data-chunk=loading]').waitFor();

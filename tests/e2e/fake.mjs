@@ -88,7 +88,7 @@ export async function fakeEngine(page, messages) {
   });
   // The engine's module is read by nobody here: an empty one is there at once.
   const body = Buffer.from('0061736d01000000', 'hex');
-  await page.route('**/engine_{bg,lazy}-*.wasm*', (route) => route.fulfill({ contentType: 'application/wasm', body }));
+  await page.route('**/engine_{bg,basics,rest}-*.wasm*', (route) => route.fulfill({ contentType: 'application/wasm', body }));
   let visits = 0;
   await page.route('**/worker-*.js', (route) => {
     visits += 1;

@@ -1,4 +1,4 @@
-// The engine's lazy chunk (`src/site/worker/lazy.rules`), and the download size that it keeps within budget.
+// The engine's chunks (`tools/src/split`), and the download size that they keep within budget.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
@@ -7,13 +7,17 @@ import { exists, waitForOutput } from './browsers/tab.mjs';
 import { mainMenu } from './controls.mjs';
 import { advance } from './engine.mjs';
 import { firstLesson } from './first.mjs';
+import { learn } from './learner.mjs';
+import { firstLessonWithMistakes } from './newcomer.mjs';
 import { DIST, ONLY_RELEASE, ONLY_WHOLE, ONLY_WHOLE_RELEASE, built, open, shot, site, useSite } from './site.mjs';
 import { saved, savedToDisks } from './stored.mjs';
 import { SERVER, enter, hasBrokers, idle, inScrollback, output, reopen, sees, topic, type } from './terminal.mjs';
 
 /** The limit for everything downloaded until the first lesson is won, compressed with brotli. */
-const MAX_DOWNLOAD_BYTES = 3_800_000;
-const CHUNK = '**/engine_lazy-*.wasm*';
+const MAX_DOWNLOAD_BYTES = 2_870_000;
+const CHUNK = '**/engine_rest-*.wasm*';
+const BOTH_CHUNKS = '**/engine_{basics,rest}-*.wasm*';
+const RECORD_AGAIN = 'Run `cargo xtask record-engine`, and commit src/site/worker/chunks.recording';
 const LAZY_COMMAND = `seq 6 | awk '{ product = product ? product * $1 : 1 } END { print product }' | jq '. / 16'`;
 
 useSite();
@@ -21,11 +25,11 @@ useSite();
 const indicator = (page, state) => page.locator(`[data-chunk=${state}]`);
 const produce = (value) => `echo ${value} | kafka-console-producer.sh ${SERVER} --topic precious`;
 
-/** Opens the site. Its requests for the chunk are answered only after `chunk.release()`. */
-async function openWithoutChunk(t, path) {
+/** Opens the site. Its requests for the last chunk, or for the files of `pattern`, are answered only after `chunk.release()`. */
+async function openWithoutChunk(t, path, pattern = CHUNK) {
   const chunk = { requests: 0 };
   const released = new Promise((resolve) => { chunk.release = resolve; });
-  const prepare = (page) => page.route(CHUNK, async (route) => {
+  const prepare = (page) => page.route(pattern, async (route) => {
     chunk.requests += 1;
     await released;
     await route.continue();
@@ -48,22 +52,51 @@ async function assertUndisturbed(page) {
   assert.doesNotMatch(await page.locator('body').innerText(), /crashed/);
 }
 
-test('the first lesson needs no lazy chunk and stays within the download budget', ONLY_RELEASE, async (t) => {
+/**
+ * Fails as soon as the lab waits for a chunk. A new or renamed function never causes that, only a call of one that the recording lists.
+ * @param {import('playwright-core').Page} page
+ * @param {Promise<unknown>} playing
+ */
+async function assertNoWait(page, playing) {
+  const waits = indicator(page, 'loading').waitFor({ timeout: 0 }).then(() => true, () => false);
+  const hasWaited = await Promise.race([waits, playing.then(() => false)]);
+  assert.ok(!hasWaited, `The lesson now calls a function that loads later, so it waits for the whole engine. ${RECORD_AGAIN}`);
+}
+
+test('the first lesson needs no chunk and stays within the download budget', ONLY_RELEASE, async (t) => {
   site.sent.clear();
-  const { page, errors } = await openWithoutChunk(t, '#/lesson/first-records');
-  const needsChunk = indicator(page, 'loading').waitFor({ timeout: 0 }).then(() => true, () => false);
-  const won = firstLesson(page).then(() => advance(page, 60_000));
-  assert.ok(!await Promise.race([needsChunk, won]), 'the first lesson calls a function that src/site/worker/lazy.rules makes lazy');
+  const { page, errors } = await openWithoutChunk(t, '#/lesson/first-records', BOTH_CHUNKS);
+  await assertNoWait(page, firstLesson(page).then(() => advance(page, 60_000)));
   const bytes = [...site.sent.values()].reduce((sum, size) => sum + size);
   t.diagnostic(`${bytes} bytes until the first lesson is won`);
-  assert.ok(bytes <= MAX_DOWNLOAD_BYTES, `${bytes} bytes: make more of the engine lazy in src/site/worker/lazy.rules`);
+  assert.ok(bytes <= MAX_DOWNLOAD_BYTES, `${bytes} bytes: new code loads first until it is recorded. ${RECORD_AGAIN}`);
   assert.deepEqual([...site.sent.keys()].filter((file) => file.startsWith('lessons/')), [await built('lessons/first-records.json')]);
+  assert.deepEqual(errors, []);
+});
+
+test('common mistakes in the first lesson do not need the last chunk', ONLY_WHOLE_RELEASE, async (t) => {
+  const { page, errors } = await openWithoutChunk(t, '#/lesson/first-records');
+  await assertNoWait(page, firstLessonWithMistakes(page));
+  assert.deepEqual(errors, []);
+});
+
+test('another lesson of Basics opens with the first chunk, and does not need the last', ONLY_WHOLE_RELEASE, async (t) => {
+  const { promise: released, resolve: release } = Promise.withResolvers();
+  const prepare = async (page) => {
+    await page.route(BOTH_CHUNKS, (route) => released.then(() => route.continue()));
+    await page.route(CHUNK, () => {});
+  };
+  const { page, errors } = await open(t, { path: '#/lesson/partitions', prepare, ready: false });
+  await indicator(page, 'loading').waitFor();
+  release();
+  await indicator(page, 'loading').waitFor({ state: 'detached' });
+  await assertNoWait(page, learn(page, { insists: false }));
   assert.deepEqual(errors, []);
 });
 
 test('lessons and manual pages are not in the engine', ONLY_RELEASE, async () => {
   const has = async (file, text) => (await readFile(`${DIST}/${await built(file)}`)).includes(text);
-  for (const [file, text] of [['lessons/acks.json', 'Which producer would not retry?'], ['engine_lazy.wasm', 'decode instead of encode']]) {
+  for (const [file, text] of [['lessons/acks.json', 'Which producer would not retry?'], ['engine_basics.wasm', 'decode instead of encode']]) {
     assert.deepEqual([await has(file, text), await has('engine_bg.wasm', text)], [true, false], text);
   }
 });
@@ -128,7 +161,7 @@ test('a refused chunk is retried, and the run continues when it arrives', ONLY_R
 });
 
 test('a lesson keeps its step while it waits for a manual page', ONLY_WHOLE, async (t) => {
-  const { page, errors, chunk } = await openWithoutChunk(t, '#/lesson/first-records');
+  const { page, errors, chunk } = await openWithoutChunk(t, '#/lesson/first-records', BOTH_CHUNKS);
   await firstLesson(page, async (moment) => {
     if (moment !== 'middle') return;
     await enter(page, 4, 'man basename');
@@ -162,20 +195,19 @@ test('a link opens when the chunk arrives', ONLY_WHOLE_RELEASE, async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a run that was opened from a file continues too', ONLY_WHOLE, async (t) => {
+test('a run from a file opens when the chunk arrives', ONLY_WHOLE_RELEASE, async (t) => {
   const { page, errors, chunk } = await openWithoutChunk(t, '#/sandbox');
   await hasBrokers(page);
   await mainMenu(page, 'Settings');
   const journal = fileURLToPath(new URL('../stored/journal-1/first-lab.journal', import.meta.url));
   await page.locator('input[type=file][accept*=".journal"]').setInputFiles(journal);
-  await page.locator('.notice').waitFor();
-  await advance(page, 60_000);
-  await page.getByRole('button', { name: /^Play/ }).first().click();
-  await type(page, 1, 'mark=kept');
-  await enter(page, 1, 'basename --help > /dev/null; echo "$mark"');
   await indicator(page, 'loading').waitFor();
   chunk.release();
-  await sees(page, 1, /^kept$/m);
+  await page.locator('.notice').first().waitFor();
+  await advance(page, 60_000);
+  await page.getByRole('button', { name: /^Play/ }).first().click();
+  await type(page, 1, LAZY_COMMAND);
+  await sees(page, 1, /^45$/m);
   assert.deepEqual(errors, []);
 });
 
@@ -192,11 +224,11 @@ test('a saved lab waits for the chunk, and is not replaced meanwhile', async (t)
   assert.deepEqual(errors, []);
 });
 
-test('a tab that waits for the chunk does not take the storage back from another tab', ONLY_WHOLE, async (t) => {
+test('a tab that waits for the chunk does not take the storage back from another tab', ONLY_WHOLE_RELEASE, async (t) => {
   const { page: first, url, chunk } = await openWithoutChunk(t, '#/sandbox');
   await startConsumer(first);
   await savedToDisks(first);
-  await enter(first, 1, 'man basename');
+  await enter(first, 1, LAZY_COMMAND);
   await indicator(first, 'loading').waitFor();
 
   const second = await first.context().newPage();
@@ -205,7 +237,7 @@ test('a tab that waits for the chunk does not take the storage back from another
   await type(second, 1, `kafka-topics.sh ${SERVER} --create --topic second`);
   await sees(second, 1, 'Created topic second.');
   chunk.release();
-  await sees(first, 1, 'Prints the last component of a path.');
+  await sees(first, 1, /^45$/m);
   await savedToDisks(second);
   await first.close();
   await reopen(second, url);

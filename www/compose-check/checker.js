@@ -1,5 +1,5 @@
 // Checks files in a worker of its own.
-import { loadEngine, waitForChunk } from '../engine-loader.js';
+import { loadEngine, waitForChunks } from '../engine-loader.js';
 import { SideWorker } from '../shared/side-worker.js';
 
 /** @import { ComposeReport } from '../types/compose.js' */
@@ -41,8 +41,8 @@ export class Checker {
     this.pending = files;
     this.#worker ??= this.#start();
     this.#worker.post({ check: files });
-    // The chunk's download never gives up, so the page shows its progress and its failures.
-    if (!this.isDownloaded) loadEngine().then(waitForChunk, () => {});
+    // A chunk's download never gives up, so the page shows its progress and its failures.
+    if (!this.isDownloaded) loadEngine().then(waitForChunks, () => {});
   }
 
   /** @param {Outcome} outcome */

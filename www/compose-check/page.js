@@ -1,5 +1,5 @@
 // Starts the page "Check a Compose file", and keeps its result in step with the editor.
-import { loadChunk } from '../engine-loader.js';
+import { loadChunks } from '../engine-loader.js';
 import { showFailure } from '../failure.js';
 import { keep } from '../offline.js';
 import { find, h } from '../shared/dom.js';
@@ -143,4 +143,4 @@ pane.ready.then(() => {
   run();
 }, () => showFailure('page', 'the editor’s styles could not be loaded'));
 // After the large files have arrived, so that the service worker does not download them a second time.
-loadChunk().then(keep).catch(console.warn);
+loadChunks().then(keep).catch(console.warn);

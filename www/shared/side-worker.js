@@ -1,5 +1,5 @@
 // A worker with an engine of its own, which takes no storage lock and saves nothing.
-import { loadChunk, loadEngine } from '../engine-loader.js';
+import { loadChunks, loadEngine } from '../engine-loader.js';
 
 /**
  * @typedef {object} Handlers
@@ -43,7 +43,7 @@ export class SideWorker {
       }
     };
     loadEngine().then(async (engine) => {
-      worker.postMessage({ chunk: await loadChunk() });
+      worker.postMessage({ chunks: await loadChunks() });
       worker.postMessage({ engine, suffix: '', runner: name, argument });
       handlers.onDownloaded?.();
     }).catch(fail);

@@ -1,5 +1,5 @@
 // Starts the page "Your system", and keeps the address, the form, the runs and the table in step.
-import { loadChunk, loadEngine, waitForChunk } from '../engine-loader.js';
+import { loadChunks, loadEngine, waitForChunks } from '../engine-loader.js';
 import { keep } from '../offline.js';
 import { find, findAll, h, patch } from '../shared/dom.js';
 import { sentence } from '../shared/manual-links.js';
@@ -214,7 +214,7 @@ allowTranslation(document);
 if (parent !== window) for (const link of findAll('a')) link.setAttribute('target', '_blank');
 followAddress();
 update();
-// The chunk's download never gives up, so the page shows its progress and its failures.
-loadEngine().then(waitForChunk, () => {});
+// A chunk's download never gives up, so the page shows its progress and its failures.
+loadEngine().then(waitForChunks, () => {});
 // After the large files have arrived, so that the service worker does not download them a second time.
-loadChunk().then(keep).catch(console.warn);
+loadChunks().then(keep).catch(console.warn);

@@ -10,6 +10,7 @@ mod platform;
 mod process;
 mod progress;
 mod python_module;
+mod record;
 mod scripts;
 mod serve;
 mod setup;
@@ -81,6 +82,11 @@ fn build_tasks() -> Vec<Task> {
                 .disable_help_flag(true)
                 .arg(arg!([ARGUMENTS]...).trailing_var_arg(true).allow_hyphen_values(true)),
             |args| binary::run(&values(args, "ARGUMENTS")),
+        ),
+        (
+            Command::new("record-engine")
+                .about("Play Basics in Chromium, and record which engine functions load later"),
+            |_| record::engine(),
         ),
         (package::command(), package::run_command),
         (Command::new("setup").about("Install the wasm target, the npm packages and the browsers"), |_| {
@@ -177,6 +183,7 @@ mod tests {
             "serve",
             "serve 127.0.0.1:9000 --release --watch",
             "build --quick",
+            "record-engine",
             "test",
             "test --all",
             "test fmt tidy --list",

@@ -22,8 +22,10 @@ use crate::{
 const PROGRAMS: [(&str, &str); 3] = [("ottla-window", "window"), ("ottla-worker", ENGINE), ("ottla-worker", AUTHOR)];
 const ENGINE: &str = "engine";
 const AUTHOR: &str = "author";
-/// The rules that choose the engine's lazily loaded functions.
-const LAZY_RULES: &str = "src/site/worker/lazy.rules";
+/// The recording that chooses the functions of the engine's chunks.
+pub(crate) const RECORDING: &str = "src/site/worker/chunks.recording";
+/// The engine's chunks, in the order of `www/chunk.js`.
+const CHUNKS: [&str; 2] = ["engine_basics.wasm", "engine_rest.wasm"];
 /// Compiler flags of the release build. `split` needs v0 symbol names, which include generic arguments. The inlining limit keeps
 /// large functions out of their only caller: otherwise a broker compiles to one huge function, which cannot be split and which
 /// browsers are slow to optimize.
@@ -54,6 +56,16 @@ impl Profile {
     }
 }
 
+/// What `split` does to the engine's module.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Split {
+    None,
+    /// It moves functions into the chunks.
+    Cut,
+    /// It makes each function mark that it has run.
+    Mark,
+}
+
 /// Builds the site and returns its folder.
 pub(crate) fn build(profile: Profile) -> Result<PathBuf> {
     setup::wasm_target()?;
@@ -66,6 +78,22 @@ pub(crate) fn build_without_python(profile: Profile) -> Result<PathBuf> {
     setup::wasm_target()?;
     parallel(vec![Box::new(move || window_and_engine(profile)), Box::new(move || tools::build(profile.purpose()))])?;
     fill_dist(profile, false)
+}
+
+/// Builds an uncompressed release site in `folder`, whose engine is whole and marks the functions that run. Returns the engine's
+/// module with its function names.
+pub(crate) fn build_for_recording(folder: &Path) -> Result<PathBuf> {
+    let profile = Profile::Release;
+    setup::wasm_target()?;
+    parallel(vec![Box::new(move || window_and_engine(profile)), Box::new(move || tools::build(profile.purpose()))])?;
+    fill(folder, profile, Split::Mark)?;
+    run("packing", Command::new(executable("xtask", "pack")).arg(folder))?;
+    Ok(named_engine())
+}
+
+/// Where [`build_for_recording`] keeps the engine's module as `wasm-bindgen` wrote it.
+fn named_engine() -> PathBuf {
+    target_dir().join("bound").join("engine_named.wasm")
 }
 
 /// Compiles the wasm modules.
@@ -106,29 +134,36 @@ fn assemble(profile: Profile) -> Result<PathBuf> {
 
 fn fill_dist(profile: Profile, with_python: bool) -> Result<PathBuf> {
     let dist = dist();
-    if dist.exists() {
-        fs::remove_dir_all(&dist)?;
-    }
-    fs::create_dir_all(&dist)?;
-    let site = dist.as_path();
-    parallel(PROGRAMS.map(|(_, bin)| Box::new(move || copy_tree(&bindings(profile, bin)?, site)) as Job).into())?;
-    copy_tree(&texts_dir(), &dist)?;
-    run("pages", Command::new(executable("xtask", "pages")).arg(root()).arg(&dist))?;
-    copy_tree(&root().join("www"), &dist)?;
-    for (module, script, constant) in [
-        ("engine_bg.wasm", "engine-progress.js", "ENGINE_BYTES"),
-        ("engine_lazy.wasm", "engine-loader.js", "CHUNK_BYTES"),
-        ("author_bg.wasm", "own/author.js", "AUTHOR_BYTES"),
-    ] {
-        let bytes = fs::metadata(dist.join(module))?.len();
-        fill_in(&dist.join(script), &format!("{constant} = 0;"), &format!("{constant} = {bytes};"))?;
-    }
+    fill(&dist, profile, if profile == Profile::Release { Split::Cut } else { Split::None })?;
     if with_python {
         python_module::install(profile, &dist)?;
     }
     let compression_cache = (profile == Profile::Release).then(|| target_dir().join("compressed"));
     run("packing", Command::new(executable("xtask", "pack")).arg(&dist).args(compression_cache))?;
     Ok(dist)
+}
+
+/// Replaces the content of `site` with the site's files, except for the Python interpreter. They are not packed yet.
+fn fill(site: &Path, profile: Profile, split: Split) -> Result<()> {
+    if site.exists() {
+        fs::remove_dir_all(site)?;
+    }
+    fs::create_dir_all(site)?;
+    let bind = |bin| bindings(profile, bin, if bin == ENGINE { split } else { Split::None });
+    parallel(PROGRAMS.map(|(_, bin)| Box::new(move || copy_tree(&bind(bin)?, site)) as Job).into())?;
+    copy_tree(&texts_dir(), site)?;
+    run("pages", Command::new(executable("xtask", "pages")).arg(root()).arg(site))?;
+    copy_tree(&root().join("www"), site)?;
+    for (module, script, constant) in [
+        ("engine_bg.wasm", "engine-progress.js", "ENGINE_BYTES"),
+        (CHUNKS[0], "engine-loader.js", "BASICS_BYTES"),
+        (CHUNKS[1], "engine-loader.js", "REST_BYTES"),
+        ("author_bg.wasm", "own/author.js", "AUTHOR_BYTES"),
+    ] {
+        let bytes = fs::metadata(site.join(module))?.len();
+        fill_in(&site.join(script), &format!("{constant} = 0;"), &format!("{constant} = {bytes};"))?;
+    }
+    Ok(())
 }
 
 /// Replaces a placeholder in one of the site's scripts.
@@ -140,16 +175,17 @@ pub(crate) fn fill_in(script: &Path, placeholder: &str, value: &str) -> Result<(
     Ok(fs::write(script, text.replace(placeholder, value))?)
 }
 
-/// Runs wasm-bindgen on a program, and splits it if it is the release build of the engine. Returns the output folder, which
-/// is reused while its inputs are unchanged.
-fn bindings(profile: Profile, bin: &str) -> Result<PathBuf> {
+/// Runs wasm-bindgen on a program, and then `split`. Returns the output folder, which is reused while its inputs are unchanged.
+fn bindings(profile: Profile, bin: &str, split: Split) -> Result<PathBuf> {
     let compiled = target_dir().join(WASM).join(profile.name()).join(format!("{bin}.wasm"));
-    let (bindgen, split, rules) =
-        (executable("xtask", "bindgen"), executable("xtask", "split"), root().join(LAZY_RULES));
+    let (bindgen, splitter) = (executable("xtask", "bindgen"), executable("xtask", "split"));
     let version = |path: &Path| fs::metadata(path).and_then(|meta| Ok((meta.modified()?, meta.len())));
-    let is_split = bin == ENGINE && profile == Profile::Release;
-    let splitter = if is_split { Some([version(&split)?, version(&rules)?]) } else { None };
-    let inputs = format!("{:?}", (version(&compiled)?, version(&bindgen)?, splitter));
+    let split_inputs = match split {
+        Split::None => vec![],
+        Split::Cut => vec![version(&splitter)?, version(&root().join(RECORDING))?],
+        Split::Mark => vec![version(&splitter)?],
+    };
+    let inputs = format!("{:?}", (version(&compiled)?, version(&bindgen)?, split, split_inputs));
     let cache = target_dir().join("bound").join(format!("{profile:?}"));
     let (dir, inputs_file) = (cache.join(bin), cache.join(format!("{bin}.txt")));
     if fs::read_to_string(&inputs_file).is_ok_and(|cached| cached == inputs) {
@@ -159,27 +195,41 @@ fn bindings(profile: Profile, bin: &str) -> Result<PathBuf> {
         fs::write(&inputs_file, "")?; // An interrupted run must not look complete.
         fs::remove_dir_all(&dir)?;
     }
-    let keep_names = is_split.then_some("--names");
+    let keep_names = (split != Split::None).then_some("--names");
     run(&format!("wasm-bindgen {bin}"), Command::new(bindgen).arg(compiled).arg(&dir).args(keep_names))?;
     let mut modules = vec![dir.join(format!("{bin}_bg.wasm"))];
     if bin == ENGINE {
-        // A development build is not split. It gets a chunk without functions, so that both builds load in the same way.
-        let chunk = dir.join("engine_lazy.wasm");
-        fs::write(&chunk, EMPTY_MODULE)?;
-        modules.push(chunk);
-    }
-    if is_split {
-        run("splitting the engine", Command::new(split).args(&modules).arg(rules))?;
-    }
-    if let Some(module) = modules.last().filter(|_| [ENGINE, AUTHOR].contains(&bin)) {
-        add_manual(profile, module)?;
+        modules.extend(CHUNKS.map(|chunk| dir.join(chunk)));
+        split_engine(split, &modules[0], &modules[1..])?;
+        add_manual(profile, &modules[1])?;
+    } else if bin == AUTHOR {
+        add_manual(profile, &modules[0])?;
     }
     write_build_id(&dir.join(format!("{bin}.js")), &modules)?;
     fs::write(inputs_file, inputs)?;
     Ok(dir)
 }
 
-/// Appends the manual pages to the lazy chunk or the author module, where `www/chunk.js` reads them.
+/// Changes the engine's module in place, and writes its chunks.
+fn split_engine(split: Split, module: &Path, chunks: &[PathBuf]) -> Result<()> {
+    // A whole engine gets chunks without functions, so that all builds load in the same way.
+    for chunk in chunks {
+        fs::write(chunk, EMPTY_MODULE)?;
+    }
+    let mut splitter = Command::new(executable("xtask", "split"));
+    match split {
+        Split::None => Ok(()),
+        Split::Cut => {
+            run("splitting the engine", splitter.arg("cut").arg(module).arg(root().join(RECORDING)).args(chunks))
+        }
+        Split::Mark => {
+            fs::rename(module, named_engine())?;
+            run("instrumenting the engine", splitter.arg("mark").arg(named_engine()).arg(module))
+        }
+    }
+}
+
+/// Appends the manual pages to the engine's first chunk or the author module, where `www/chunk.js` reads them.
 fn add_manual(profile: Profile, chunk: &Path) -> Result<()> {
     let mut files = fs::read_dir(manual_dir(profile))?.collect::<io::Result<Vec<_>>>()?;
     files.sort_by_key(fs::DirEntry::file_name);

@@ -1,149 +1,118 @@
-//! Two modules of one: they share memory, table and globals, and call each other as before.
+//! Cuts a module into a first module and chunks. They share memory, table and globals, and call each other as before.
 //!
-//! Each function that the first module lacks has a place in the table. What stands there, and whatever the first module calls instead,
-//! is a stand-in: it has the rest loaded and goes on there. The rest puts its functions in their places when it starts.
+//! A function that an earlier module calls has a slot in the table. That module calls a stand-in, which has the function's chunk
+//! linked and continues at the slot. A chunk fills its slots when it starts, and imports from earlier modules by their numbers.
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context, Result, bail};
 use walrus::{
-    ConstExpr, ElementItems, ElementKind, ExportItem, Function, FunctionBuilder, FunctionId, FunctionKind, GlobalId,
-    GlobalKind, ImportKind, ImportedFunction, Module, ModuleLocals, ModuleTypes, TableId, ValType,
-    ir::{Value, Visitor, dfs_in_order},
+    ConstExpr, ElementItems, ElementKind, ExportItem, FunctionBuilder, FunctionId, FunctionKind, GlobalId, GlobalKind,
+    ImportKind, ImportedFunction, Module, ModuleLocals, ModuleTypes, TableId, ValType,
+    ir::{BinaryOp, Value},
     passes::gc,
 };
 
-use crate::rules::{Placement, Rules};
+use crate::place::{Part, callees, exported};
 
-/// The rules ignore functions of at most this many instructions. Eager code may then call a lazy module's lookups and accessors.
-/// The compiler also merges identical small functions under the name of any one of them.
-const SMALL: u64 = 250;
-
-/// The script's function that loads the rest, as `wasm-bindgen` names its import.
+/// The script's function that links the next chunk, as `wasm-bindgen` names its import.
 const LOAD: &str = "__wbg_ottlaLinkChunk_";
-/// The global that says that the rest is there.
-const LOADED: &str = "loaded";
 
-/// Under this name the rest imports from the first module.
-const FIRST: &str = "first";
+/// The name under which chunks import from the first module.
+const FIRST: &str = "0";
 
-/// The module, and that of what `rules` make lazy. It takes the module twice: a function has the same index in both.
-pub(crate) fn cut([mut first, mut rest]: [Module; 2], rules: &Rules) -> Result<(Vec<u8>, Vec<u8>)> {
-    let later = later(&first, rules);
+/// The index of the function in each slot of the table.
+type Slots = BTreeMap<u32, usize>;
+
+/// Returns the first module and `chunks` chunks. `parts` has each function's module, and `read` returns a copy of the whole.
+pub(crate) fn cut(read: impl Fn() -> Result<Module>, parts: &[Part], chunks: Part) -> Result<Vec<Vec<u8>>> {
+    let mut first = read()?;
     let table = first.tables.main_function_table()?.context("the module has no table of functions")?;
-    let slots = slots(&mut first, table, &later)?;
-    let loaded = first.globals.add_local(ValType::I32, true, false, ConstExpr::Value(Value::I32(0)));
-    first.exports.add(LOADED, loaded);
-    stand_in(&mut first, table, &slots, loaded)?;
-    import_all(&mut rest, &later);
-    start(&mut rest, &slots)?;
-    gc::run(&mut rest);
-    share(&mut first, &rest)?;
-    gc::run(&mut first);
-    Ok((first.emit_wasm(), rest.emit_wasm()))
-}
-
-/// Indices of the functions that move to the chunk: the lazy ones, and those that only they reach.
-fn later(module: &Module, rules: &Rules) -> BTreeSet<usize> {
-    let place = |function: &Function| match (&function.kind, &function.name) {
-        (FunctionKind::Local(local), Some(name)) if local.size() > SMALL => rules.place(name),
-        _ => Placement::Eager,
-    };
-    let mut needed = BTreeSet::new();
-    let mut found = exported(module);
-    // Any function in the table may be called indirectly, so it stays unless a rule says otherwise.
-    let in_table = module.elements.iter().flat_map(|element| match &element.items {
-        ElementItems::Functions(functions) => functions.clone(),
-        ElementItems::Expressions(..) => Vec::new(),
-    });
-    found.extend(in_table.filter(|id| place(module.funcs.get(*id)) == Placement::Eager));
-    while let Some(id) = found.pop() {
-        let function = module.funcs.get(id);
-        if place(function) == Placement::Lazy || !needed.insert(id.index()) {
-            continue;
-        }
-        if let FunctionKind::Local(local) = &function.kind {
-            let mut called = Called::default();
-            dfs_in_order(&mut called, local, local.entry_block());
-            found.extend(called.0);
-        }
+    let slots = slots(&mut first, table, parts)?;
+    stand_in(&mut first, &slots, parts, 0)?;
+    // From the last chunk to the first, because a chunk exports what the later ones import.
+    let mut imported = BTreeSet::new();
+    let mut modules = Vec::new();
+    for part in (1..=chunks).rev() {
+        let mut chunk = read()?;
+        let linked = stand_in(&mut chunk, &slots, parts, part)?;
+        import_all(&mut chunk, parts, part);
+        start(&mut chunk, linked, part);
+        fill_slots(&mut chunk, slots.iter().filter(|(_, function)| parts[**function] == part))?;
+        export_functions(&mut chunk, imported.iter().filter(|function| parts[**function] == part));
+        gc::run(&mut chunk);
+        imported.extend(chunk.imports.iter().filter_map(|import| match import.kind {
+            ImportKind::Function(function) => Some(function.index()),
+            _ => None,
+        }));
+        share_state(&mut first, &chunk)?;
+        modules.push(chunk.emit_wasm());
     }
-    let local = module.funcs.iter().filter(|function| matches!(function.kind, FunctionKind::Local(_)));
-    local.map(|function| function.id().index()).filter(|function| !needed.contains(function)).collect()
+    export_functions(&mut first, imported.iter().filter(|function| parts[**function] == 0));
+    gc::run(&mut first);
+    modules.push(first.emit_wasm());
+    modules.reverse();
+    Ok(modules)
 }
 
-/// What the page's script calls.
-fn exported(module: &Module) -> Vec<FunctionId> {
-    let functions = module.exports.iter().filter_map(|export| match export.item {
-        ExportItem::Function(function) => Some(function),
-        _ => None,
-    });
-    functions.chain(module.start).collect()
-}
-
-/// Where in the table the functions of `later` stand. Those that only others call get a place behind its end.
-fn slots(module: &mut Module, table: TableId, later: &BTreeSet<usize>) -> Result<BTreeMap<u32, usize>> {
-    let mut slots = BTreeMap::new();
+/// The slots of the chunks' functions. One that an earlier module calls directly gets a slot behind the table's end.
+fn slots(module: &mut Module, table: TableId, parts: &[Part]) -> Result<Slots> {
+    let mut slots = Slots::new();
     for element in module.elements.iter() {
         let ElementKind::Active { offset: ConstExpr::Value(Value::I32(start)), .. } = element.kind else { continue };
         let ElementItems::Functions(functions) = &element.items else { bail!("the table holds more than functions") };
         let placed = (start.cast_unsigned()..).zip(functions.iter().map(|function| function.index()));
-        slots.extend(placed.filter(|(_, function)| later.contains(function)));
+        slots.extend(placed.filter(|(_, function)| parts[*function] > 0));
     }
-    let mut wanted = Called::default();
-    for function in module.funcs.iter().filter(|function| !later.contains(&function.id().index())) {
-        if let FunctionKind::Local(local) = &function.kind {
-            dfs_in_order(&mut wanted, local, local.entry_block());
-        }
+    let mut wanted = Vec::from_iter(exported(module).into_iter().filter(|function| parts[function.index()] > 0));
+    for caller in module.funcs.iter() {
+        wanted.extend(callees(caller).into_iter().filter(|callee| parts[callee.index()] > parts[caller.id().index()]));
     }
-    wanted.0.extend(exported(module));
     let placed: BTreeSet<usize> = slots.values().copied().collect();
-    let more: Vec<usize> = wanted
-        .0
-        .iter()
-        .map(|function| function.index())
-        .filter(|function| later.contains(function) && !placed.contains(function))
-        .collect();
+    let wanted = wanted.iter().map(|function| function.index()).filter(|function| !placed.contains(function));
+    // In the order of their chunks, so that each chunk fills one run of slots.
+    let more: BTreeSet<(Part, usize)> = wanted.map(|function| (parts[function], function)).collect();
     let table = module.tables.get_mut(table);
     let end = u32::try_from(table.initial)?;
     table.initial += more.len() as u64;
     table.maximum = table.maximum.map(|maximum| maximum.max(table.initial));
-    slots.extend((end..).zip(more));
+    slots.extend((end..).zip(more.into_iter().map(|(_, function)| function)));
     Ok(slots)
 }
 
-/// The functions that are called by name.
-#[derive(Default)]
-struct Called(BTreeSet<FunctionId>);
-
-impl Visitor<'_> for Called {
-    fn visit_function_id(&mut self, function: &FunctionId) {
-        self.0.insert(*function);
-    }
-}
-
-/// Gives each function that has a place in `slots` the body of a stand-in.
-fn stand_in(module: &mut Module, table: TableId, slots: &BTreeMap<u32, usize>, loaded: GlobalId) -> Result<()> {
+/// Turns the functions of the chunks after `part` into stand-ins. Returns the global that counts the linked chunks.
+fn stand_in(module: &mut Module, slots: &Slots, parts: &[Part], part: Part) -> Result<GlobalId> {
+    let table = module.tables.main_function_table()?.context("the module has no table of functions")?;
     let load = module.imports.iter().find(|import| import.name.starts_with(LOAD));
-    let Some(ImportKind::Function(load)) = load.map(|import| &import.kind) else {
-        bail!("the module can't load the rest")
+    let Some(&ImportKind::Function(load)) = load.map(|import| &import.kind) else {
+        bail!("the module can't load its chunks")
     };
-    let load = *load;
-    let mut need = FunctionBuilder::new(&mut module.types, &[], &[]);
-    need.func_body().global_get(loaded).if_else(
-        None,
-        |_| {},
-        |absent| {
-            absent.call(load);
-        },
-    );
-    let need = need.finish(Vec::new(), &mut module.funcs);
+    let linked = module.globals.add_local(ValType::I32, true, false, ConstExpr::Value(Value::I32(0)));
     let functions: Vec<FunctionId> = module.funcs.iter().map(|function| function.id()).collect();
-    for (slot, function) in slots {
+    let mut linkers = BTreeMap::new();
+    for (slot, function) in slots.iter().filter(|(_, function)| parts[**function] > part) {
+        let chunk = parts[*function];
+        let need = *linkers.entry(chunk).or_insert_with(|| link_up_to(module, chunk, linked, load));
         let function = module.funcs.get_mut(functions[*function]);
         let kind = stand_in_for(function.ty(), (&mut module.types, &mut module.locals), (need, table, *slot));
         function.kind = kind;
     }
-    Ok(())
+    Ok(linked)
+}
+
+/// Adds a function that calls `load` until `chunk` is linked.
+fn link_up_to(module: &mut Module, chunk: Part, linked: GlobalId, load: FunctionId) -> FunctionId {
+    let mut builder = FunctionBuilder::new(&mut module.types, &[], &[]);
+    builder.func_body().loop_(None, |body| {
+        let again = body.id();
+        body.global_get(linked).i32_const(chunk.into()).binop(BinaryOp::I32LtU).if_else(
+            None,
+            |absent| {
+                absent.call(load).br(again);
+            },
+            |_| {},
+        );
+    });
+    builder.finish(Vec::new(), &mut module.funcs)
 }
 
 fn stand_in_for(
@@ -163,26 +132,24 @@ fn stand_in_for(
     FunctionKind::Local(builder.local_func(params))
 }
 
-/// Lets a module take all that is not in `later` from the first one, under the names that [`share`] gives.
-fn import_all(module: &mut Module, later: &BTreeSet<usize>) {
+/// Makes the chunk `part` import the functions of earlier modules, each under its index.
+fn import_all(module: &mut Module, parts: &[Part], part: Part) {
     for import in module.imports.iter_mut() {
         if let ImportKind::Function(function) = import.kind {
             (import.module, import.name) = (FIRST.to_string(), function.index().to_string());
         }
     }
-    let local = module.funcs.iter().filter(|function| matches!(function.kind, FunctionKind::Local(_)));
-    let there: Vec<FunctionId> =
-        local.map(|function| function.id()).filter(|function| !later.contains(&function.index())).collect();
-    for function in there {
-        let import = module.imports.add(FIRST, &function.index().to_string(), function);
+    let local = module.funcs.iter_local().map(|(function, _)| function);
+    let earlier = Vec::from_iter(local.filter(|function| parts.get(function.index()).is_some_and(|own| *own < part)));
+    for function in earlier {
+        let import = module.imports.add(&parts[function.index()].to_string(), &function.index().to_string(), function);
         let function = module.funcs.get_mut(function);
         function.kind = FunctionKind::Import(ImportedFunction { import, ty: function.ty() });
     }
 }
 
-/// Of the module itself nothing is left but its functions: they take their places in the table when it starts.
-fn start(module: &mut Module, slots: &BTreeMap<u32, usize>) -> Result<()> {
-    let table = module.tables.main_function_table()?.context("the module has no table of functions")?;
+/// Leaves a chunk nothing of its own but its functions, and makes it count itself as linked when it starts.
+fn start(module: &mut Module, linked: GlobalId, part: Part) {
     module
         .exports
         .iter()
@@ -213,11 +180,15 @@ fn start(module: &mut Module, slots: &BTreeMap<u32, usize>) -> Result<()> {
         let import = module.imports.add(FIRST, &format!("global {}", global.index()), global);
         module.globals.get_mut(global).kind = GlobalKind::Import(import);
     }
-    let (loaded, _) = module.add_import_global(FIRST, LOADED, ValType::I32, true, false);
     let mut start = FunctionBuilder::new(&mut module.types, &[], &[]);
-    start.func_body().i32_const(1).global_set(loaded);
-    let functions: Vec<FunctionId> = module.funcs.iter().map(|function| function.id()).collect();
+    start.func_body().i32_const(part.into()).global_set(linked);
     module.start = Some(start.finish(Vec::new(), &mut module.funcs));
+}
+
+/// Makes a chunk put its functions into their slots when it starts.
+fn fill_slots<'a>(module: &mut Module, slots: impl Iterator<Item = (&'a u32, &'a usize)>) -> Result<()> {
+    let table = module.tables.main_function_table()?.context("the module has no table of functions")?;
+    let functions: Vec<FunctionId> = module.funcs.iter().map(|function| function.id()).collect();
     let mut runs: Vec<(u32, Vec<FunctionId>)> = Vec::new();
     for (slot, function) in slots {
         match runs.last_mut() {
@@ -233,14 +204,22 @@ fn start(module: &mut Module, slots: &BTreeMap<u32, usize>) -> Result<()> {
     Ok(())
 }
 
-/// Exports what the rest takes from the first module, each by its index.
-fn share(first: &mut Module, rest: &Module) -> Result<()> {
-    let functions: Vec<FunctionId> = first.funcs.iter().map(|function| function.id()).collect();
-    let globals: Vec<GlobalId> = first.globals.iter().map(|global| global.id()).collect();
-    for import in rest.imports.iter().filter(|import| import.name != LOADED) {
+/// Exports functions for later chunks, each under its index.
+fn export_functions<'a>(module: &mut Module, indices: impl Iterator<Item = &'a usize>) {
+    let functions: Vec<FunctionId> = module.funcs.iter().map(|function| function.id()).collect();
+    for index in indices {
+        module.exports.add(&index.to_string(), functions[*index]);
+    }
+}
+
+/// Exports the globals, memories and tables that a chunk imports from the first module.
+fn share_state(first: &mut Module, chunk: &Module) -> Result<()> {
+    for import in chunk.imports.iter() {
         let item = match import.kind {
-            ImportKind::Function(function) => ExportItem::Function(functions[function.index()]),
-            ImportKind::Global(global) => ExportItem::Global(globals[global.index()]),
+            ImportKind::Function(_) => continue,
+            ImportKind::Global(global) => {
+                ExportItem::Global(first.globals.iter().nth(global.index()).context("global")?.id())
+            }
             ImportKind::Memory(memory) => {
                 ExportItem::Memory(first.memories.iter().nth(memory.index()).context("memory")?.id())
             }
@@ -249,61 +228,9 @@ fn share(first: &mut Module, rest: &Module) -> Result<()> {
             }
             ImportKind::Tag(_) => bail!("exceptions are not shared"),
         };
-        first.exports.add(&import.name, item);
+        if !first.exports.iter().any(|export| export.name == import.name) {
+            first.exports.add(&import.name, item);
+        }
     }
     Ok(())
-}
-
-#[cfg(test)]
-mod tests {
-    use walrus::{ConstExpr, ElementItems, ElementKind, FunctionBuilder, FunctionId, Module, RefType, ir::Value};
-
-    use super::cut;
-    use crate::rules::Rules;
-
-    /// A function that does nothing, at length, and calls others.
-    fn function(module: &mut Module, name: &str, called: &[FunctionId]) -> FunctionId {
-        let mut builder = FunctionBuilder::new(&mut module.types, &[], &[]);
-        builder.name(name.to_string());
-        let mut body = builder.func_body();
-        for number in 0..200 {
-            body.i32_const(number).drop();
-        }
-        for called in called {
-            body.call(*called);
-        }
-        builder.finish(Vec::new(), &mut module.funcs)
-    }
-
-    fn module() -> Module {
-        let mut module = Module::default();
-        let ty = module.types.add(&[], &[]);
-        let (load, _) = module.add_import_func("glue", "__wbg_ottlaLinkChunk_0123456789abcdef", ty);
-        let shared = function(&mut module, "shared", &[]);
-        let deep = function(&mut module, "deep", &[shared]);
-        let rare = function(&mut module, "app::rare", &[deep]);
-        let placed = function(&mut module, "core::ptr::drop_in_place::<app::Placed>", &[]);
-        let main = function(&mut module, "main", &[shared, rare, load]);
-        module.exports.add("main", main);
-        let table = module.tables.add_local(false, 2, Some(2), RefType::FUNCREF);
-        let offset = ConstExpr::Value(Value::I32(1));
-        let element = module.elements.add(ElementKind::Active { table, offset }, ElementItems::Functions(vec![placed]));
-        module.tables.get_mut(table).elem_segments.insert(element);
-        module
-    }
-
-    #[test]
-    fn what_only_the_rest_needs_goes_with_it() -> anyhow::Result<()> {
-        let (first, rest) = cut([module(), module()], &Rules::parse("lazy app")?)?;
-        let (first, rest) = (Module::from_buffer(&first)?, Module::from_buffer(&rest)?);
-        // `rare`, `deep` and `placed`, and what says that they are there.
-        assert_eq!(rest.funcs.iter_local().count(), 4);
-        let taken: Vec<&str> = rest.imports.iter().map(|import| import.name.as_str()).collect();
-        assert_eq!(taken, ["1", "table 0", "loaded"], "`shared`, which both call");
-        assert_eq!(first.tables.iter().map(|table| table.initial).collect::<Vec<_>>(), [3], "a place for `rare`");
-        assert!(taken.iter().all(|name| first.exports.iter().any(|export| export.name == *name)));
-        // `main`, `shared`, two stand-ins, and what has the rest loaded.
-        assert_eq!(first.funcs.iter_local().count(), 5);
-        Ok(())
-    }
 }

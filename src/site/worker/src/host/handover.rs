@@ -1,11 +1,13 @@
-//! Continues a run in a new worker when the engine needs its lazy chunk before the window has downloaded it.
+//! Continues a run in a new worker when the engine needs one of its chunks before the window has downloaded it.
 //!
-//! A call inside wasm cannot wait for a download. So until the chunk is there, the host records every call that changes the engine. If
-//! the engine calls a lazy function, `www/worker.js` sends that record to the window and ends the worker. Once the chunk has arrived,
+//! A call inside wasm cannot wait for a download. So until all chunks are there, the host records every call that changes the engine. If
+//! the engine calls a lazy function, `www/worker.js` sends that record to the window and ends the worker. Once all have arrived,
 //! `www/engine-worker.js` starts another. It repeats the calls and drops their updates, which the page already has.
 //!
-//! Opening a saved lab cannot be repeated, because the storage changes meanwhile. So a saved lab opens only once the
-//! chunk has arrived.
+//! Opening a saved lab cannot be repeated, because the storage changes meanwhile. So a saved lab opens only once all
+//! chunks have arrived.
+//!
+//! The host itself must not be interrupted, so `tools/src/split/place.rs` keeps it in the first module, by the names of its modules.
 
 use super::{
     Shared, opening,
@@ -32,7 +34,7 @@ extern "C" {
     fn exchange(record: &Closure<dyn Fn() -> String>) -> Result<Option<String>, JsValue>;
     #[wasm_bindgen(js_name = ottlaHasChunk, catch)]
     fn poll_chunk() -> Result<bool, JsValue>;
-    /// Makes the page show the chunk's download.
+    /// Makes the page show the chunks' download.
     #[wasm_bindgen(js_name = ottlaShowChunkWait)]
     fn show_wait();
 }
@@ -86,12 +88,12 @@ thread_local! {
     static RECORD: RefCell<Handover> = RefCell::default();
 }
 
-/// Whether the lazy chunk has arrived. Outside `www/worker.js` there is none to wait for.
+/// Whether all chunks have arrived. Outside `www/worker.js` there is none to wait for.
 pub(super) fn has_chunk() -> bool {
     poll_chunk().unwrap_or(true)
 }
 
-/// Waits until the chunk has arrived or `is_cancelled` returns `true`.
+/// Waits until all chunks have arrived or `is_cancelled` returns `true`.
 pub(super) async fn wait_for_chunk(is_cancelled: impl Fn() -> bool) {
     show_wait();
     while !has_chunk() && !is_cancelled() {
@@ -107,7 +109,7 @@ pub(super) fn start() -> Option<Handover> {
     Some(decode(&previous.ok()??).expect_throw("both workers are of one build"))
 }
 
-/// Changes the record, unless the chunk has arrived. `change` must not call a lazy function: the handover would find
+/// Changes the record, unless all chunks have arrived. `change` must not call a lazy function: the handover would find
 /// the record borrowed.
 fn edit(change: impl FnOnce(&mut Handover)) {
     if !has_chunk() {

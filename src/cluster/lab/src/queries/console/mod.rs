@@ -106,7 +106,7 @@ impl Lab {
     }
 
     /// Answers a query of the console with `{"ok": RESULT}` or `{"error": MESSAGE}`.
-    #[inline(never)] // `lazy.rules` cannot move an inlined function to a lazily loaded chunk.
+    #[inline(never)] // `split` cannot move an inlined function to a lazily loaded chunk.
     pub fn console_query(&self, request: &str) -> String {
         answer(self, request).unwrap_or_else(|error| encode(&Response::<()>::Error(error.to_string())))
     }
