@@ -69,7 +69,7 @@ fn copiers(module: &Module, needed: impl Fn(&Function) -> bool) -> BTreeSet<Func
     let types = BTreeSet::from_iter(module.funcs.iter().filter(|function| needed(function)).filter_map(own_type));
     let is_root = |id: &FunctionId| own_type(module.funcs.get(*id)).is_some_and(|name| types.contains(&name));
     let roots = named(module, &CLONING).into_iter().filter(is_root).collect();
-    reachable(module, roots, |_| true)
+    reachable(module, roots, |function| mentions(function, &CLONING) || is_helper(function))
 }
 
 /// The functions that must be in the first module whatever the recording says: the host's, and the helpers that those call.
