@@ -1,10 +1,10 @@
 // What newcomers do besides following the dock: they mistype, ask for help, interrupt programs and click on things.
 import { stepMenu, viewMenu } from './controls.mjs';
 import { advance, applied } from './engine.mjs';
-import { FIRST_LINE } from './first.mjs';
+import { FIRST_ANSWER, FIRST_LINE } from './first.mjs';
 import { learn } from './learner.mjs';
 import { visitMoments } from './moments.mjs';
-import { SERVER, hasBrokers, idle, inputOf, sees, type } from './terminal.mjs';
+import { SERVER, enter, hasBrokers, idle, inputOf, sees, type } from './terminal.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -108,6 +108,19 @@ export async function firstLessonWithMistakes(page) {
   await lookAround(page);
   await (await inputOf(page, 1)).press('Control+d');
   for (const terminal of [2, 3]) await attempt(page, terminal, []);
+}
+
+/**
+ * Types the first lesson's commands without reading it, from before the cluster has started.
+ * @param {Page} page
+ */
+export async function rushToFirstRecord(page) {
+  await enter(page, 1, FIRST_LINE);
+  await sees(page, 1, FIRST_ANSWER);
+  await enter(page, 1, `${PRODUCER} --topic greetings`);
+  await enter(page, 1, 'hello');
+  await enter(page, 2, `${CONSUMER} --topic greetings --from-beginning`);
+  await sees(page, 2, /^hello$/m);
 }
 
 /**

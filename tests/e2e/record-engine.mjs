@@ -7,7 +7,7 @@ import { advance } from './engine.mjs';
 import { firstLesson } from './first.mjs';
 import { learn } from './learner.mjs';
 import { visitMoments } from './moments.mjs';
-import { firstLessonWithMistakes, lookAround, roundTrip } from './newcomer.mjs';
+import { firstLessonWithMistakes, lookAround, roundTrip, rushToFirstRecord } from './newcomer.mjs';
 import { DIST, built, open, site, useSite } from './site.mjs';
 import { saved } from './stored.mjs';
 
@@ -90,6 +90,7 @@ async function goOnToSecondLesson(page) {
 test('the first lesson', { concurrency: 2 }, (t) => record(t, 'first.marks', [
   ['#/lesson/first-records', firstLesson],
   ['#/lesson/first-records', firstLessonWithMistakes],
+  ['#/lesson/first-records', rushToFirstRecord],
 ]));
 
 test('the rest of Basics, and the sandbox', { concurrency: 3 }, async (t) => record(t, 'basics.marks', [
