@@ -113,12 +113,14 @@ export async function firstLessonWithMistakes(page) {
 /**
  * Types the first lesson's commands without reading it, from before the cluster has started.
  * @param {Page} page
+ * @param {number} pauseMs The virtual time before the consumer starts.
  */
-export async function rushToFirstRecord(page) {
+export async function rushToFirstRecord(page, pauseMs) {
   await enter(page, 1, FIRST_LINE);
   await sees(page, 1, FIRST_ANSWER);
   await enter(page, 1, `${PRODUCER} --topic greetings`);
   await enter(page, 1, 'hello');
+  if (pauseMs > 0) await advance(page, pauseMs);
   await enter(page, 2, `${CONSUMER} --topic greetings --from-beginning`);
   await sees(page, 2, /^hello$/m);
 }

@@ -17,6 +17,8 @@ import { saved } from './stored.mjs';
 const AFTERWARDS_MS = 60_000;
 /** How far a lesson's clock is advanced whenever it offers nothing to do. */
 const HURRY_MS = 500;
+/** Some functions run only when requests meet, so a short run is repeated with each of these pauses. */
+const PAUSES_MS = [0, 0, 0, 0, 100, 200, 350, 500, 800, 1_300];
 /** The real time after which a run counts as stuck. */
 const TIMEOUT_MS = 600_000;
 
@@ -90,7 +92,7 @@ async function goOnToSecondLesson(page) {
 test('the first lesson', { concurrency: 2 }, (t) => record(t, 'first.marks', [
   ['#/lesson/first-records', firstLesson],
   ['#/lesson/first-records', firstLessonWithMistakes],
-  ['#/lesson/first-records', rushToFirstRecord],
+  ...PAUSES_MS.map((pauseMs) => ['#/lesson/first-records', (page) => rushToFirstRecord(page, pauseMs)]),
 ]));
 
 test('the rest of Basics, and the sandbox', { concurrency: 3 }, async (t) => record(t, 'basics.marks', [

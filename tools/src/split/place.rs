@@ -25,15 +25,18 @@ const ENGINE: [&str; 1] = ["ottla_"];
 /// The same for a function that only stores, copies or frees values.
 const HELPERS: [&str; 5] = ["ottla_collections::", "btree::node::", "Clone", "core::ptr::drop_", "::Drop>"];
 
-/// The start of the name of a method of `OrderedMap` or `OrderedSet`. These count as unlisted.
-const COLLECTION: &str = "<ottla_collections";
+/// The starts of the stable names of collections' methods, which count as unlisted.
+const COLLECTIONS: [&str; 3] = ["<ottla_collections::", "<alloc::collections::vec_deque::", "<alloc::raw_vec::"];
 
 /// Returns the module of each function, by its index.
 ///
 /// A listed function goes into its chunk. An unlisted one goes into the earliest module that can call it.
 pub(crate) fn parts(module: &Module, recording: &Recording, chunks: Part) -> Vec<Part> {
-    // Which of a map's functions run depends on timing: it compares keys only while it has more than one.
-    let is_collection = |function: &Function| function.name.as_ref().is_some_and(|name| name.starts_with(COLLECTION));
+    // Timing decides whether a queue ever grows, or a map has two keys to compare.
+    let is_collection = |function: &Function| {
+        let name = stable_name(function.name.as_deref().unwrap_or_default());
+        COLLECTIONS.iter().any(|start| name.starts_with(start))
+    };
     let chunk_of = |function| recording.chunk_of(function).filter(|_| !is_collection(function));
     let listed = Vec::from_iter(module.funcs.iter().map(chunk_of));
     let mut parts = vec![chunks; listed.len()];

@@ -156,6 +156,14 @@ fn a_program_that_ran_can_be_cloned_although_no_checkpoint_met_it() -> Result<()
 }
 
 #[test]
+fn a_queue_can_grow_although_it_did_not_in_the_recorded_run() -> Result<()> {
+    const GROW: &str = "<alloc[e55a]::collections::vec_deque::VecDeque<ottla_world::Input>>::grow";
+    let program: &Program = &[(GROW, &[]), ("main", &[GROW])];
+    assert_eq!(placed(program, &record(program, [&["main"], &[]])?), [0, 0]);
+    Ok(())
+}
+
+#[test]
 fn a_renamed_host_is_an_error() {
     let error = check_host(&module(PROGRAM)).unwrap_err();
     assert!(error.to_string().starts_with("no function is in `ottla_worker::host::`"), "{error}");
