@@ -33,7 +33,10 @@ pub fn name_pipe(disk: &mut Disk, path: &str, pipe: PipeId) -> bool {
 
 /// The pipe that a `/dev/fd` path is bound to, if any.
 pub fn pipe_of(disk: &Disk, name: &str) -> Option<PipeId> {
-    let text = disk.read_all(name).filter(|_| name.starts_with(DESCRIPTORS))?;
+    if !name.starts_with(DESCRIPTORS) {
+        return None;
+    }
+    let text = disk.read_all(name)?;
     std::str::from_utf8(&text).ok()?.strip_prefix(PIPE)?.parse().ok().map(PipeId)
 }
 

@@ -83,6 +83,11 @@ fn grep_finds_each_of_many_patterns() {
 }
 
 #[test]
+fn sed_holds_many_records() {
+    check("sed -n 'H; ${x; p}' | wc -l", &records(), "100001");
+}
+
+#[test]
 fn a_variable_holds_many_records() {
     check("all=$(cat); echo ${#all}", &records(), "2188889");
 }

@@ -45,7 +45,7 @@ pub(super) fn start(invocation: &Invocation) -> Program {
 }
 
 /// The maximum number of commands.
-const MAX_RUNS: usize = 10_000;
+const MAX_RUNS: usize = 100_000;
 
 fn check_run_limit(runs: usize) -> Result<(), String> {
     if runs > MAX_RUNS { Err(super::limit_message(MAX_RUNS, super::Limit::Commands)) } else { Ok(()) }

@@ -12,8 +12,10 @@ use ottla_world::Fd;
 
 /// The maximum number of commands per input line, including the cycles that `D` restarts.
 const MAX_STEPS: u32 = 1_000_000;
-/// The size limit for appending with `H` and `G`.
-const MAX_HOLD: usize = 1 << 20;
+/// The size limit for appending with `H`, which scripts use to collect their whole input.
+const MAX_HOLD: usize = 16 << 20;
+/// The size limit for appending with `G`. It is lower, because each `G` copies the whole hold space.
+const MAX_GET: usize = 1 << 20;
 /// The line width of the `l` command.
 const LIST_WIDTH: usize = 69;
 
@@ -63,9 +65,9 @@ pub(super) struct Machine {
     code: Option<u8>,
 }
 
-fn join(first: &mut Vec<u8>, second: &[u8]) -> Result<(), String> {
-    if first.len() + second.len() >= MAX_HOLD {
-        return Err(crate::utilities::limit_message(MAX_HOLD, crate::utilities::Limit::HeldBytes));
+fn join(first: &mut Vec<u8>, second: &[u8], limit: usize) -> Result<(), String> {
+    if first.len() + second.len() >= limit {
+        return Err(crate::utilities::limit_message(limit, crate::utilities::Limit::HeldBytes));
     }
     first.push(b'\n');
     first.extend_from_slice(second);
@@ -371,9 +373,9 @@ impl Machine {
             Action::Write(name) => self.write_file(io, name, line),
             Action::WriteFirst(name) => self.write_file(io, name, first_line(line)),
             Action::Hold { add: false } => self.hold.clone_from(line),
-            Action::Hold { add: true } => join(&mut self.hold, line)?,
+            Action::Hold { add: true } => join(&mut self.hold, line, MAX_HOLD)?,
             Action::Get { add: false } => line.clone_from(&self.hold),
-            Action::Get { add: true } => join(line, &self.hold)?,
+            Action::Get { add: true } => join(line, &self.hold, MAX_GET)?,
             Action::Exchange => std::mem::swap(line, &mut self.hold),
             Action::Empty => line.clear(),
             _ => {}
