@@ -39,7 +39,7 @@ export const SHELL_SCRIPTS = [
     name: 'grep-patterns',
     size: LINES,
     steps: (input) => [
-      `${jsonLines(input)} > f; sed -n '0~10p' f | cut -d, -f1,2 > p`,
+      `${jsonLines(input)} > f && sed -n '0~10p' f | cut -d, -f1,2 > p`,
       { time: 'grep -cFf p f', prints: Math.floor(input.n / 10) },
     ],
   },

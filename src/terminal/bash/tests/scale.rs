@@ -83,6 +83,11 @@ fn grep_finds_each_of_many_patterns() {
 }
 
 #[test]
+fn diff_finds_scattered_changes_in_many_records() {
+    check("cat > f; sed '0~10000d' f > g; diff f g | grep -c '^[<>]'", &records(), "10");
+}
+
+#[test]
 fn sed_holds_many_records() {
     check("sed -n 'H; ${x; p}' | wc -l", &records(), "100001");
 }

@@ -8,9 +8,6 @@ use super::{
 use ottla_text::calendar::DateTime;
 use similar::{Algorithm, DiffOp, capture_diff_slices, group_diff_ops};
 
-/// The limit on the differing region, in lines of both files together. A larger region is reported as one change.
-const MAX_LINES: usize = 10_000;
-
 /// An input file, split into lines.
 #[derive(Clone, Debug)]
 struct File {
@@ -139,20 +136,6 @@ fn unified(io: &mut Io<'_, '_>, group: &[DiffOp], (old, new): (&[Vec<u8>], &[Vec
     }
 }
 
-/// The edit script from `old` to `new`.
-fn compare(old: &[Vec<u8>], new: &[Vec<u8>]) -> Vec<DiffOp> {
-    let prefix_len = old.iter().zip(new).take_while(|(a, b)| a == b).count();
-    let (rest_old, rest_new) = (&old[prefix_len..], &new[prefix_len..]);
-    let tail = rest_old.iter().rev().zip(rest_new.iter().rev()).take_while(|(a, b)| a == b).count();
-    let (old_len, new_len) = (rest_old.len() - tail, rest_new.len() - tail);
-    if old_len + new_len <= MAX_LINES {
-        return capture_diff_slices(Algorithm::Myers, old, new);
-    }
-    let equal = |old_index, new_index, len| DiffOp::Equal { old_index, new_index, len };
-    let changed = DiffOp::Replace { old_index: prefix_len, old_len, new_index: prefix_len, new_len };
-    vec![equal(0, 0, prefix_len), changed, equal(prefix_len + old_len, prefix_len + new_len, tail)]
-}
-
 impl Filter for Diff {
     const KEEP_TERMINATORS: bool = true;
 
@@ -173,7 +156,8 @@ impl Filter for Diff {
         let files = std::mem::take(&mut self.files);
         let [old, new] = files.as_slice() else { return 2 };
         let keys = |file: &File| file.lines.iter().map(|line| self.key(line)).collect::<Vec<_>>();
-        let ops = compare(&keys(old), &keys(new));
+        // On difficult input, this algorithm bounds its work by accepting a longer edit script.
+        let ops = capture_diff_slices(Algorithm::Myers, &keys(old), &keys(new));
         if ops.iter().all(|op| matches!(op, DiffOp::Equal { .. })) {
             if self.report_identical {
                 io.line(format!("Files {} and {} are identical", old.name, new.name));
