@@ -55,9 +55,9 @@ impl Tree {
         middle
     }
 
-    /// Searches for a key. `compare` returns how it compares with the key at an index.
-    #[inline(never)]
-    pub(crate) fn find(&self, compare: &dyn Fn(usize) -> Ordering) -> Result<usize, Gap> {
+    /// Searches for a key. `compare` returns how it compares with the key at an index. Unlike the other methods it is copied for
+    /// each type, because an indirect call for every node would cost as much as the search.
+    pub(crate) fn find(&self, compare: impl Fn(usize) -> Ordering) -> Result<usize, Gap> {
         let (mut index, mut gap) = (self.root, Gap { parent: NONE, side: RIGHT });
         while let Some(node) = self.nodes.get(index as usize) {
             let side = match compare(index as usize) {
@@ -118,7 +118,12 @@ impl Tree {
     /// All indices, in the order of their keys.
     #[inline(never)]
     pub(crate) fn indices(&self) -> Indices<'_> {
-        Indices { tree: self, ends: [self.outermost(self.root, LEFT), self.outermost(self.root, RIGHT)] }
+        let ends = match self.nodes.len() as u32 {
+            0 => [NONE; 2],
+            len if self.is_sorted => [0, len - 1],
+            _ => [self.outermost(self.root, LEFT), self.outermost(self.root, RIGHT)],
+        };
+        Indices { tree: self, ends }
     }
 
     /// The indices of a range, in order. `locate` returns whether the key at an index is below, in or above the range.
@@ -246,6 +251,8 @@ impl Indices<'_> {
         let index = Some(self.ends[side]).filter(|index| *index != NONE)?;
         if index == self.ends[1 - side] {
             self.ends = [NONE; 2];
+        } else if self.tree.is_sorted {
+            self.ends[side] = if side == LEFT { index + 1 } else { index - 1 };
         } else {
             self.ends[side] = self.tree.neighbour(index, 1 - side);
         }

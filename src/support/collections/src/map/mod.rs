@@ -89,11 +89,12 @@ impl<K, V> OrderedMap<K, V> {
 }
 
 impl<K: Ord, V> OrderedMap<K, V> {
+    #[inline(never)]
     fn find<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, Gap>
     where
         K: Borrow<Q>,
     {
-        self.tree.find(&|index| key.cmp(self.entries[index].0.borrow()))
+        self.tree.find(|index| key.cmp(self.entries[index].0.borrow()))
     }
 
     /// Whether it has this key.
