@@ -34,9 +34,8 @@ mod catalog {
 pub use error_code::ErrorCode;
 pub use frame::{
     FrameSplitter, MAX_FRAME_BYTES, Request, WireError, decode_request, decode_response, encode_message,
-    encode_request, encode_response, encode_response_message, fit_request, fit_response, later, length_prefixed,
-    peek_api, peek_correlation_id, refuse_streams, request_api_key, response_api_key, streams, throttle_time_ms,
-    upgrade_response, zk,
+    encode_request, encode_response, fit_request, fit_response, later, length_prefixed, peek_api, peek_correlation_id,
+    refuse_streams, request_api_key, response_api_key, streams, throttle_time_ms, upgrade_response, zk,
 };
 pub use text::{group_id, str_bytes, topic_name, transactional_id};
 pub use topic_names::{invalid_topic_name_message, topic_names_collide};

@@ -27,10 +27,13 @@ pub(crate) use list::with_every_api;
 pub use older::{fit_request, upgrade_response};
 pub(crate) use request::variant_name;
 pub use request::{Request, codec_versions, decode_request, encode_message, encode_request, peek_api, request_api_key};
-pub use response::{decode_response, encode_response, encode_response_message, peek_correlation_id, response_api_key};
+pub use response::{decode_response, encode_response, peek_correlation_id, response_api_key};
 pub use splitter::{FrameSplitter, MAX_FRAME_BYTES, length_prefixed};
 pub use streams::{STREAMS_APIS, refuse_streams};
 pub use throttle::throttle_time_ms;
+
+/// The initial capacity of a frame's buffer. Heartbeats and empty fetches fit into it.
+const SMALL_FRAME_BYTES: usize = 128;
 
 #[cfg(test)]
 pub(crate) mod samples;

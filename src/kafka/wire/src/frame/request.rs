@@ -49,7 +49,7 @@ pub fn encode_message<R: ProtocolRequest>(
         .with_request_api_version(version)
         .with_correlation_id(correlation_id)
         .with_client_id(client_id.map(str_bytes));
-    let mut bytes = BytesMut::new();
+    let mut bytes = BytesMut::with_capacity(super::SMALL_FRAME_BYTES);
     header.encode(&mut bytes, R::header_version(version)).map_err(|error| encode_error(error.to_string()))?;
     body.encode(&mut bytes, codec_version).map_err(|error| encode_error(error.to_string()))?;
     later::to_wire(Side::Request, R::KEY, version, bytes.freeze())

@@ -11,14 +11,23 @@ use super::guard::{BoundedBuf, DecodeResult, decode_bounded};
 use super::later::{self, Side};
 use super::list::with_every_api;
 use super::request::codec_versions;
-use super::{WireError, legacy};
+use super::{SMALL_FRAME_BYTES, WireError, legacy};
 use crate::error_code::ErrorCode;
 
-/// Encodes the response to a request of type `R`.
+/// A size that most responses do not exceed. A buffer that grows after a partition's records would copy them all.
+fn expected_bytes(body: &ResponseKind) -> usize {
+    let ResponseKind::Fetch(fetch) = body else { return SMALL_FRAME_BYTES };
+    let partitions = fetch.responses.iter().flat_map(|topic| &topic.partitions);
+    let sizes = partitions.map(|partition| SMALL_FRAME_BYTES + partition.records.as_ref().map_or(0, Bytes::len));
+    SMALL_FRAME_BYTES + sizes.sum::<usize>()
+}
+
+/// Encodes the response to a request of type `R` into `bytes`.
 ///
 /// # Errors
 /// [`WireError::Encode`] if the version is unsupported or the body cannot be encoded in it.
-pub fn encode_response_message<R: ProtocolRequest>(
+fn encode_response_message<R: ProtocolRequest>(
+    mut bytes: BytesMut,
     version: i16,
     correlation_id: i32,
     body: &R::Response,
@@ -26,7 +35,6 @@ pub fn encode_response_message<R: ProtocolRequest>(
     let encode_error = |reason: String| WireError::Encode { api_key: R::KEY, version, reason };
     let api_key = ApiKey::try_from(R::KEY).map_err(|()| encode_error("unknown API".to_owned()))?;
     let header = ResponseHeader::default().with_correlation_id(correlation_id);
-    let mut bytes = BytesMut::new();
     let legacy_codec_version = legacy::codec_version(R::KEY, version);
     let header_version = api_key.response_header_version(legacy_codec_version.unwrap_or(version));
     header.encode(&mut bytes, header_version).map_err(|error| encode_error(error.to_string()))?;
@@ -96,9 +104,10 @@ macro_rules! define_dispatch {
         /// # Errors
         /// [`WireError::Encode`] if the version is unsupported or the body cannot be encoded in it.
         pub fn encode_response(version: i16, correlation_id: i32, body: &ResponseKind) -> Result<Bytes, WireError> {
+            let bytes = BytesMut::with_capacity(expected_bytes(body));
             match body {
                 $(ResponseKind::$variant(body) => {
-                    encode_response_message::<$request>(version, correlation_id, body)
+                    encode_response_message::<$request>(bytes, version, correlation_id, body)
                 })*
                 _ => unreachable!("the list of APIs is complete"),
             }
