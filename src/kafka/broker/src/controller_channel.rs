@@ -129,8 +129,9 @@ impl ControllerChannel {
             self.disconnect(cx);
             self.retry_at = None;
         }
-        let timed_out = self.in_flight.values().any(|c| c.deadline <= now);
-        let expired = self.expire(now);
+        let in_flight = self.in_flight.len();
+        let expired = if self.next_deadline().is_some_and(|at| at <= now) { self.expire(now) } else { Vec::new() };
+        let timed_out = self.in_flight.len() < in_flight;
         // Also reconnect if the connection never opened, because its first TCP segment may have been lost.
         if timed_out || (!self.open && !expired.is_empty()) {
             self.disconnect(cx);
@@ -187,8 +188,11 @@ impl ControllerChannel {
 
     /// When `poll` must next be called.
     pub(crate) fn next_wakeup(&self) -> Option<Time> {
-        let deadlines = self.queue.iter().chain(self.in_flight.values()).map(|c| c.deadline).min();
-        [self.retry_at.filter(|_| !self.queue.is_empty()), deadlines].into_iter().flatten().min()
+        [self.retry_at.filter(|_| !self.queue.is_empty()), self.next_deadline()].into_iter().flatten().min()
+    }
+
+    fn next_deadline(&self) -> Option<Time> {
+        self.queue.iter().chain(self.in_flight.values()).map(|call| call.deadline).min()
     }
 }
 

@@ -29,6 +29,8 @@ pub(crate) struct DelayedFetch {
     pub(crate) max_wait_ms: u64,
     pub(crate) params: FetchParams,
     pub(crate) scope: FetchScope,
+    /// Whether its last read found no records, and withheld none. Only a partition that changes can then complete it.
+    pub(crate) is_exhausted: bool,
 }
 
 /// A request to delete records that waits for the other replicas.

@@ -18,7 +18,7 @@ pub(crate) fn metadata_of(world: &World, cluster: &Cluster) -> Option<Arc<Metada
     let best = images.max_by_key(|image| image.offset());
     best.or_else(|| {
         let brokers = cluster.ids(NodeKind::Broker).filter_map(|id| cluster.broker(world, id));
-        brokers.map(|b| b.view_without_groups().metadata).max_by_key(|image| image.offset())
+        brokers.map(|b| b.metadata().cloned().unwrap_or_default()).max_by_key(|image| image.offset())
     })
 }
 

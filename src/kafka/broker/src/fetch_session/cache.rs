@@ -7,7 +7,6 @@ use crate::replica::TopicIdPartition;
 use ottla_collections::OrderedMap;
 use ottla_wire::{ErrorCode, messages::FetchRequest};
 use ottla_world::{ConnectionId, Rng, Time};
-use std::collections::BTreeSet;
 
 /// No session (`FetchMetadata.INVALID_SESSION_ID`).
 pub(crate) const NO_SESSION: i32 = 0;
@@ -29,13 +28,12 @@ pub(crate) enum Kind {
     Incremental(i32),
 }
 
-/// The session cache. It also tracks which sessions have changed partitions.
+/// The session cache.
 #[derive(Clone, Debug)]
 pub(crate) struct FetchSessions {
     /// `max.incremental.fetch.session.cache.slots`.
     slots: usize,
     sessions: OrderedMap<i32, Session>,
-    woken: BTreeSet<i32>,
     /// Session IDs by the connection of their last request. A detached session has no idle partitions and never needs waking,
     /// so an abandoned session costs only its slot.
     attached: OrderedMap<ConnectionId, i32>,
@@ -44,7 +42,7 @@ pub(crate) struct FetchSessions {
 impl FetchSessions {
     pub(crate) fn new(slots: u64) -> FetchSessions {
         let slots = usize::try_from(slots).unwrap_or(usize::MAX);
-        FetchSessions { slots, sessions: OrderedMap::new(), woken: BTreeSet::new(), attached: OrderedMap::new() }
+        FetchSessions { slots, sessions: OrderedMap::new(), attached: OrderedMap::new() }
     }
 
     pub(crate) fn get_mut(&mut self, id: i32) -> Option<&mut Session> {
@@ -59,12 +57,7 @@ impl FetchSessions {
 
     /// Whether any of the session's partitions changed since it was last read.
     pub(crate) fn is_woken(&self, id: i32) -> bool {
-        self.woken.contains(&id)
-    }
-
-    /// Clears the session's woken flag.
-    pub(crate) fn clear_woken(&mut self, id: i32) {
-        self.woken.remove(&id);
+        self.sessions.get(&id).is_some_and(|session| !session.woken.is_empty())
     }
 
     /// Classifies a fetch request. An incremental fetch must have the next epoch of a known session
@@ -113,7 +106,6 @@ impl FetchSessions {
 
     /// Removes and returns a session, so that the caller can mark its idle partitions as caught up at its last fetch.
     pub(crate) fn end(&mut self, id: i32) -> Option<Session> {
-        self.woken.remove(&id);
         self.attached.retain(|_, other| *other != id);
         self.sessions.remove(&id)
     }
@@ -178,7 +170,7 @@ impl FetchSessions {
             else {
                 continue;
             };
-            self.woken.insert(session.id);
+            session.woken.insert(topic_partition);
             if session.wake(topic_partition) {
                 idle_followers.extend(session.follower.map(|follower| (follower, session.last_fetch)));
             }

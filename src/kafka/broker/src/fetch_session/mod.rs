@@ -9,11 +9,11 @@ mod cache;
 
 pub(crate) use cache::{FetchSessions, Kind, NO_SESSION};
 
-use crate::replica::TopicIdPartition;
-use ottla_collections::OrderedMap;
+use crate::{handlers::PartitionFetch, replica::TopicIdPartition};
+use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_wire::{
     Uuid,
-    messages::{fetch_request::FetchPartition, fetch_response::PartitionData},
+    messages::{TopicName, fetch_request::FetchPartition, fetch_response::PartitionData},
 };
 use ottla_world::Time;
 
@@ -44,6 +44,8 @@ pub(crate) struct Session {
     partitions: OrderedMap<TopicIdPartition, CachedPartition>,
     /// The partitions that are not idle, in read order.
     active: OrderedMap<u64, TopicIdPartition>,
+    /// The partitions that have changed since the session was last read.
+    woken: OrderedSet<TopicIdPartition>,
     next_order_key: u64,
 }
 
@@ -58,8 +60,8 @@ pub(crate) fn next_epoch(epoch: i32) -> i32 {
 
 impl Session {
     fn new(id: i32, follower: Option<i32>, now: Time) -> Session {
-        let (partitions, active) = (OrderedMap::new(), OrderedMap::new());
-        Session { id, epoch: 1, follower, created: now, last_fetch: now, partitions, active, next_order_key: 0 }
+        let (partitions, active, woken) = (OrderedMap::new(), OrderedMap::new(), OrderedSet::new());
+        Session { id, epoch: 1, follower, created: now, last_fetch: now, partitions, active, woken, next_order_key: 0 }
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -98,13 +100,30 @@ impl Session {
         self.partitions.get(&topic_partition).is_some_and(|cached| !self.active.contains_key(&cached.order_key))
     }
 
-    /// The partitions to read, in order, each with whether its topic was ever known.
-    pub(crate) fn active(&self) -> Vec<(TopicIdPartition, FetchPartition, bool)> {
-        let fetch_params = |topic_partition: &TopicIdPartition| {
-            let cached = self.partitions.get(topic_partition)?;
-            Some((*topic_partition, cached.fetch_params.clone(), cached.known))
-        };
-        self.active.values().filter_map(fetch_params).collect()
+    /// The active partitions, in read order. They count as read.
+    pub(crate) fn read_active(&mut self) -> Vec<PartitionFetch> {
+        self.woken.clear();
+        self.active.values().filter_map(|topic_partition| self.to_read(*topic_partition)).collect()
+    }
+
+    /// The partitions that have changed since the last read, if they are less than half of the active ones. They count as read.
+    pub(crate) fn read_few_woken(&mut self) -> Option<Vec<PartitionFetch>> {
+        if self.woken.is_empty() || self.woken.len() * 2 >= self.active.len() {
+            return None;
+        }
+        let woken = std::mem::take(&mut self.woken);
+        Some(woken.iter().filter_map(|topic_partition| self.to_read(*topic_partition)).collect())
+    }
+
+    fn to_read(&self, topic_partition: TopicIdPartition) -> Option<PartitionFetch> {
+        let cached = self.partitions.get(&topic_partition)?;
+        Some(PartitionFetch {
+            topic_partition: Some(topic_partition),
+            topic: TopicName::default(),
+            id: topic_partition.0,
+            known: cached.known,
+            partition: cached.fetch_params.clone(),
+        })
     }
 
     /// Adds or updates a partition from a request and marks it active. `known` is whether its topic is in the metadata.

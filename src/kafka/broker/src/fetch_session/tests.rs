@@ -82,7 +82,7 @@ fn only_changes_are_sent_and_unchanged_partitions_go_idle() {
         assert!(!session.has_changes(topic_partition(n), &row(0, b"")));
         session.mark_idle(topic_partition(n), &row(0, b""));
     }
-    assert!(session.active().is_empty());
+    assert!(session.read_active().is_empty());
     let error = row(-1, b"").with_error_code(3);
     for change in [row(1, b""), row(0, b"x"), error.clone(), row(0, b"").with_log_start_offset(1)] {
         assert!(session.has_changes(topic_partition(0), &change), "{change:?}");
@@ -93,7 +93,7 @@ fn only_changes_are_sent_and_unchanged_partitions_go_idle() {
     // A changed partition wakes only once and stays active.
     assert!(session.wake(topic_partition(1)) && !session.wake(topic_partition(1)) && !session.wake(topic_partition(9)));
     session.mark_idle(topic_partition(1), &row(5, b""));
-    assert_eq!(session.active().len(), 1, "the partition has changed");
+    assert_eq!(session.read_active().len(), 1, "the partition has changed");
 }
 
 #[test]
@@ -101,11 +101,11 @@ fn partition_that_returned_records_is_read_last() {
     let mut session = Session::new(1, None, Time::ZERO);
     (0..3).for_each(|n| session.update_partition(topic_partition(n), fetch_partition(n, 0), true));
     session.mark_sent(topic_partition(0), &row(1, b"x"));
-    let order: Vec<i32> = session.active().iter().map(|(topic_partition, ..)| topic_partition.1).collect();
+    let order: Vec<i32> = session.read_active().iter().map(|fetch| fetch.topic_partition.unwrap().1).collect();
     assert_eq!(order, [1, 2, 0]);
     session.remove_partition(topic_partition(2));
     session.update_partition(topic_partition(2), fetch_partition(2, 0), true);
-    let order: Vec<i32> = session.active().iter().map(|(topic_partition, ..)| topic_partition.1).collect();
+    let order: Vec<i32> = session.read_active().iter().map(|fetch| fetch.topic_partition.unwrap().1).collect();
     assert_eq!(order, [1, 0, 2]);
     // A fetcher that rewinds is sent the offsets again.
     session.mark_sent(topic_partition(1), &row(1, b""));
@@ -129,7 +129,7 @@ fn detached_sessions_stay_active_and_are_not_woken() {
     assert!(sessions.wake(topic_partition(1)).is_empty() && !sessions.is_woken(id));
     // When the connection closes, the follower counts as caught up at its last fetch.
     assert_eq!(sessions.detach(first), [(topic_partition(0), 2, Time::from_millis(7))]);
-    assert_eq!(sessions.get_mut(id).unwrap().active().len(), 1);
+    assert_eq!(sessions.get_mut(id).unwrap().read_active().len(), 1);
     assert!(sessions.wake(topic_partition(0)).is_empty() && !sessions.is_woken(id));
     // The session resumes on another connection.
     sessions.attach(second, id);
@@ -137,4 +137,22 @@ fn detached_sessions_stay_active_and_are_not_woken() {
     assert_eq!(sessions.wake(topic_partition(0)), [(2, Time::from_millis(7))]);
     assert!(sessions.is_woken(id));
     assert!(sessions.detach(first).is_empty());
+}
+
+#[test]
+fn a_few_woken_partitions_are_read_without_the_other_active_ones() {
+    let (mut sessions, mut rng) = (FetchSessions::new(10), Rng::new(1));
+    let (id, _) = sessions.begin(&mut rng, Some(2), 4, Time::ZERO);
+    sessions.attach(Ids::default().connection(), id);
+    (0..4)
+        .for_each(|n| sessions.get_mut(id).unwrap().update_partition(topic_partition(n), fetch_partition(n, 0), true));
+    sessions.wake(topic_partition(2));
+    let woken = sessions.get_mut(id).unwrap().read_few_woken().unwrap();
+    assert_eq!(Vec::from_iter(woken.iter().map(|fetch| fetch.partition.partition)), [2]);
+    assert!(!sessions.is_woken(id));
+
+    (0..2).for_each(|n| drop(sessions.wake(topic_partition(n))));
+    assert!(sessions.get_mut(id).unwrap().read_few_woken().is_none() && sessions.is_woken(id));
+    assert_eq!(sessions.get_mut(id).unwrap().read_active().len(), 4);
+    assert!(!sessions.is_woken(id));
 }

@@ -25,7 +25,7 @@ mod transactions;
 
 pub(crate) use alter_configs::Preprocessed;
 pub(crate) use features::disabled_feature_response;
-pub(crate) use fetch::{FetchParams, FetchScope};
+pub(crate) use fetch::{FetchParams, FetchScope, PartitionFetch};
 pub(crate) use forward::failure;
 pub(crate) use groups::{OFFSETS_TOPIC, PendingReplies, SHARE_KEY_TYPE};
 pub(crate) use internal_topics::CreationErrors;

@@ -43,7 +43,7 @@ impl ReplicaManager {
         let mut assigned: OrderedSet<TopicIdPartition> = OrderedSet::new();
         for topic in scope.topics(image) {
             let me = self.me;
-            for (index, state) in topic.partitions.iter().filter(|(_, s)| s.replicas.contains(&me)) {
+            for (index, state) in scope.partitions(topic).filter(|(_, s)| s.replicas.contains(&me)) {
                 let topic_partition = (topic.id, *index);
                 assigned.insert(topic_partition);
                 if !self.partitions.contains_key(&topic_partition)
@@ -110,17 +110,21 @@ impl ReplicaManager {
             self.throttles.configure(self.me, image);
         }
         for topic in scope.topics(image) {
-            let config = is_reconfigured.then(|| self.log_config(image, &topic.name));
-            self.compacted.remove(&topic.id);
-            for index in topic.partitions.keys() {
-                let Some(partition) = self.partitions.get_mut(&(topic.id, *index)) else { continue };
-                if let Some(config) = config.as_ref().filter(|config| *config != partition.log.config()) {
-                    partition.log.update_config(config.clone());
-                }
-                if partition.log.config().cleanup_policy.compact {
-                    self.compacted.insert(topic.id);
+            if is_reconfigured {
+                let config = self.log_config(image, &topic.name);
+                for index in topic.partitions.keys() {
+                    let Some(partition) = self.partitions.get_mut(&(topic.id, *index)) else { continue };
+                    if config != *partition.log.config() {
+                        partition.log.update_config(config.clone());
+                    }
                 }
             }
+            // All replicas of a topic have the same config.
+            let replica = self.partitions.range((topic.id, i32::MIN)..=(topic.id, i32::MAX)).next();
+            match replica.is_some_and(|(_, partition)| partition.log.config().cleanup_policy.compact) {
+                true => self.compacted.insert(topic.id),
+                false => self.compacted.remove(&topic.id),
+            };
         }
     }
 

@@ -93,7 +93,7 @@ impl ReplicaManager {
         self.started
     }
 
-    /// The replicas of the topics in `scope`.
+    /// The replicas in `scope`.
     pub(crate) fn within(&self, scope: &Scope) -> impl Iterator<Item = (&TopicIdPartition, &Partition)> {
         scope.ranges().into_iter().flat_map(|range| self.partitions.range(range))
     }

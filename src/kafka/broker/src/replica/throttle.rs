@@ -77,6 +77,11 @@ impl ReplicationQuota {
         ReplicationQuota { rate: None, topics: OrderedMap::new(), window: Window::new(settings) }
     }
 
+    /// Whether a rate is set.
+    pub(crate) fn is_limited(&self) -> bool {
+        self.rate.is_some()
+    }
+
     /// Whether a partition is in the throttled replicas list.
     pub(crate) fn is_throttled(&self, topic_partition: TopicIdPartition) -> bool {
         match self.topics.get(&topic_partition.0) {

@@ -89,7 +89,7 @@ pub(super) struct ZkController {
     /// The brokers that were known before a reload. One that restarted meanwhile may have lost the end of its log, so
     /// its departure must still be processed.
     known_brokers: Vec<MetadataRecord>,
-    /// Whether the cache and the image are unchanged since planning last found nothing to do.
+    /// Whether planning has found nothing to do, and nothing that it depends on has changed since.
     is_up_to_date: bool,
     queue: VecDeque<(Requester, ControllerRequest)>,
     step: Option<Step>,
@@ -424,9 +424,9 @@ impl Broker {
     /// Completes a step after its writes: updates the image, notifies the brokers and sends the response.
     fn finish_step(&mut self, cx: &mut Context<'_>, zk_controller: &mut ZkController, step: Step) {
         let Stage::Ready(controller) = &mut zk_controller.stage else { return };
-        zk_controller.is_up_to_date = false;
-        let before = controller.image().clone();
-        if let Some(decision) = decision_of(&before, step.reason, &step.records) {
+        zk_controller.is_up_to_date &= plan::is_unaffected(controller.image(), &step.records);
+        let before = controller.image().affected_by(&step.records);
+        if let Some(decision) = decision_of(controller.image(), step.reason, &step.records) {
             cx.note(Fact::MetadataChanged(decision));
         }
         for record in &step.records {
@@ -480,7 +480,7 @@ impl Broker {
         let Some(mut zk_controller) = self.zk_broker().and_then(|zk_broker| zk_broker.zk_controller.take()) else {
             return;
         };
-        zk_controller.is_up_to_date = false;
+        zk_controller.is_up_to_date &= matches!(purpose, PendingRequest::ControllerWrite);
         let mut is_fenced = false;
         match purpose {
             PendingRequest::CacheRead => {
@@ -527,6 +527,7 @@ impl Broker {
 
     /// Reloads from ZooKeeper after a failed write, because the step may have been applied in part.
     fn reload_controller(&mut self, cx: &mut Context<'_>, zk_controller: &mut ZkController, step: Step) {
+        zk_controller.is_up_to_date = false;
         if let Stage::Ready(controller) = std::mem::replace(&mut zk_controller.stage, Stage::Nodes) {
             zk_controller.known_brokers = controller.image().to_records();
             zk_controller.known_brokers.retain(|record| matches!(record, MetadataRecord::RegisterBroker(_)));

@@ -54,6 +54,21 @@ pub(super) fn next(controller: &Controller, cache: &ZnodeCache, new_id: impl FnO
         .or_else(|| reassignment(controller, cache))
 }
 
+/// Whether [`next`] still finds nothing to do after these records: they only change the ISR of partitions that have a leader
+/// and no reassignment, to registered brokers. A broker's return takes one such step per partition, and planning reads all.
+pub(super) fn is_unaffected(image: &MetadataImage, records: &[MetadataRecord]) -> bool {
+    let changes_only_isr = |record: &MetadataRecord| {
+        let MetadataRecord::PartitionChange(change) = record else { return false };
+        let Some(state) = image.partition_by_id(change.topic_id, change.partition_id) else { return false };
+        let changed = state.changed(change);
+        let is_settled = |state: &PartitionState| state.has_leader() && !state.is_reassigning();
+        (is_settled(state) && is_settled(&changed))
+            && (changed.leader, &changed.replicas) == (state.leader, &state.replicas)
+            && changed.isr.iter().all(|id| image.broker(*id).is_some())
+    };
+    !records.is_empty() && records.iter().all(changes_only_isr)
+}
+
 /// Removes a broker that has left. Brokers are handled one at a time, so that each election sees the previous one's
 /// result.
 fn broker_failure(controller: &Controller, cache: &ZnodeCache) -> Option<Plan> {

@@ -50,7 +50,8 @@ pub fn initial_requests(image: &MetadataImage, (id, epoch): (i32, i32), brokers:
     requests
 }
 
-/// The requests that propagate `records` to the brokers. `before` and `after` are the images before and after replaying them.
+/// The requests that propagate `records` to the brokers. `before` and `after` are the images before and after replaying them;
+/// `before` needs only what is [affected](MetadataImage::affected_by).
 pub fn requests_for_records(
     before: &MetadataImage,
     after: &MetadataImage,
@@ -75,7 +76,8 @@ pub fn requests_for_records(
     }
     let (id, epoch) = sender;
     let sender = Sender { image: after, id, epoch };
-    let mut requests = initial_requests(after, (id, epoch), &registered);
+    let mut requests =
+        if registered.is_empty() { Vec::new() } else { initial_requests(after, (id, epoch), &registered) };
     for broker in after.brokers().keys() {
         let (mut hosted, mut created, mut stopped) = (OrderedSet::new(), OrderedSet::new(), OrderedMap::new());
         for partition_key in &changed {

@@ -135,7 +135,11 @@ fn broker_image_converges_to_controller_image() {
     let (mut controller, mut broker_image) = (controller, broker_image);
     for records in steps {
         let after = image_after(&controller, &records);
-        broker_image = apply_requests(broker_image, 3, &requests_for_records(&controller, &after, (1, 1), &records));
+        broker_image = apply_requests(
+            broker_image,
+            3,
+            &requests_for_records(&controller.affected_by(&records), &after, (1, 1), &records),
+        );
         assert_same_metadata(&broker_image, &after);
         controller = after;
     }

@@ -132,6 +132,11 @@ impl MetadataImage {
         self.topics.values().map(Arc::as_ref)
     }
 
+    /// Like [`MetadataImage::topics`]. A topic keeps its allocation until it changes, so observers can skip the others.
+    pub fn shared_topics(&self) -> impl Iterator<Item = &Arc<TopicImage>> {
+        self.topics.values()
+    }
+
     /// All topics, sorted by name.
     pub fn topics_by_name(&self) -> impl Iterator<Item = &TopicImage> {
         self.topic_ids.values().filter_map(|id| self.topic_by_id(*id))

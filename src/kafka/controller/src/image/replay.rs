@@ -72,6 +72,28 @@ impl MetadataImage {
         }
     }
 
+    /// An image with only the existing partitions that `records` change, and the topics that they remove. Unlike a clone, it does
+    /// not make the next replay copy whole topics.
+    pub fn affected_by(&self, records: &[MetadataRecord]) -> MetadataImage {
+        let mut affected = MetadataImage::default();
+        for record in records {
+            let (id, index) = match record {
+                MetadataRecord::Partition(partition) => (partition.topic_id, partition.partition_id),
+                MetadataRecord::PartitionChange(change) => (change.topic_id, change.partition_id),
+                MetadataRecord::RemoveTopic { topic_id } => {
+                    affected.topics.extend(self.topics.get(topic_id).map(|topic| (*topic_id, topic.clone())));
+                    continue;
+                }
+                _ => continue,
+            };
+            let Some(topic) = self.topics.get(&id) else { continue };
+            let empty = || Arc::new(TopicImage { name: topic.name.clone(), id, partitions: BTreeMap::new() });
+            let copy = Arc::make_mut(affected.topics.entry(id).or_insert_with(empty));
+            copy.partitions.extend(topic.partitions.get(&index).map(|state| (index, state.clone())));
+        }
+        affected
+    }
+
     fn add_topic(&mut self, topic: &Topic) {
         let image = TopicImage { name: topic.name.clone(), id: topic.topic_id, partitions: BTreeMap::new() };
         self.topics.insert(topic.topic_id, Arc::new(image));

@@ -44,6 +44,8 @@ pub(super) struct Running {
     pub(super) mutations: MutationQuotas,
     /// Tracks idle inbound connections.
     idle: IdleConnections,
+    /// `socket.request.max.bytes`.
+    max_request_bytes: u64,
     /// The principals of the inbound connections, if the listener is secured.
     pub(super) principals: OrderedMap<ConnectionId, KafkaPrincipal>,
     security: Option<Arc<ServerSecurity>>,
@@ -96,6 +98,7 @@ impl Running {
             initial_end_offset: quorum.raft().log().end_offset(),
             has_caught_up: false,
             own_broker: OrderedSet::new(),
+            max_request_bytes: config.number("socket.request.max.bytes"),
             config,
             quorum,
             committed: Arc::default(),
@@ -119,7 +122,7 @@ impl Running {
                 Input::Accepted { connection, .. } => self.idle.touch(*connection, cx.now()),
                 Input::Frame { connection, frame } => {
                     self.idle.touch(*connection, cx.now());
-                    match frame.len() as u64 > self.config.number("socket.request.max.bytes") {
+                    match frame.len() as u64 > self.max_request_bytes {
                         true => self.disconnect(cx, *connection),
                         false => self.handle_frame(cx, *connection, frame),
                     }

@@ -8,6 +8,7 @@ use super::paths::{DELETED_TOPICS, state_path, topic_path};
 use crate::image::{ConfigResource, MetadataImage, PartitionState, TopicImage};
 use crate::record::MetadataRecord;
 use ottla_collections::{OrderedMap, OrderedSet};
+use std::borrow::Cow;
 
 /// A ZooKeeper write operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -83,10 +84,10 @@ fn set_topic(topic: &TopicImage) -> Write {
 
 /// The writes that persist the controller's changes. `image` is the state before `records`.
 pub fn controller_writes(image: &MetadataImage, controller_epoch: i32, records: &[MetadataRecord]) -> Vec<Write> {
-    let mut with_new_topics = image.clone();
+    let mut with_new_topics = Cow::Borrowed(image);
     let is_topic = |record: &&MetadataRecord| matches!(record, MetadataRecord::Topic(_));
-    records.iter().filter(is_topic).for_each(|record| with_new_topics.replay(image.offset(), record));
-    let image = &with_new_topics;
+    records.iter().filter(is_topic).for_each(|record| with_new_topics.to_mut().replay(image.offset(), record));
+    let image = &*with_new_topics;
     let state = |state: &PartitionState| PartitionNode::from_state(state, controller_epoch).to_json();
     // Parent znodes must be created before their children.
     let (mut parents, mut nodes, mut states, mut deletions) = (OrderedMap::new(), Vec::new(), Vec::new(), Vec::new());

@@ -3,7 +3,10 @@
 
 use crate::machines::{Cluster, metadata::metadata_of};
 use ottla_collections::OrderedMap;
-use ottla_controller::{MetadataImage, image::PartitionState};
+use ottla_controller::{
+    MetadataImage,
+    image::{PartitionState, TopicImage},
+};
 use ottla_world::{Time, World};
 use std::sync::Arc;
 
@@ -57,7 +60,8 @@ const MAX_CHANGES: usize = 20_000;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Partitions {
     steps: Arc<Vec<PartitionStep>>,
-    last: Arc<OrderedMap<(String, i32), (TopicId, PartitionState)>>,
+    /// Each topic as it was last seen, by its ID.
+    last: Arc<OrderedMap<TopicId, Arc<TopicImage>>>,
     offset: i64,
     next_poll_at: Option<Time>,
     poll_until: Time,
@@ -92,11 +96,13 @@ impl Partitions {
 
     fn record_changes(&mut self, now: Time, image: &MetadataImage) {
         let fenced: Vec<i32> = image.brokers().values().filter(|b| b.fenced).map(|b| b.id).collect();
-        for topic in image.topics().filter(|topic| !topic.name.starts_with("__")) {
+        for topic in image.shared_topics().filter(|topic| !topic.name.starts_with("__")) {
+            let last = self.last.get(topic.id.as_bytes());
+            if last.is_some_and(|last| Arc::ptr_eq(last, topic)) {
+                continue;
+            }
             for (partition, state) in &topic.partitions {
-                let topic_partition = (topic.name.clone(), *partition);
-                let id = *topic.id.as_bytes();
-                let before = self.last.get(&topic_partition).filter(|(known, _)| *known == id).map(|(_, state)| state);
+                let before = last.and_then(|last| last.partitions.get(partition));
                 if before.is_some_and(|before| before.partition_epoch == state.partition_epoch) {
                     continue;
                 }
@@ -112,8 +118,8 @@ impl Partitions {
                         fenced,
                     });
                 }
-                Arc::make_mut(&mut self.last).insert(topic_partition, (id, state.clone()));
             }
+            Arc::make_mut(&mut self.last).insert(*topic.id.as_bytes(), topic.clone());
         }
     }
 }

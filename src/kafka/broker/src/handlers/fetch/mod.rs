@@ -11,7 +11,10 @@ mod selector;
 pub(crate) use context::{FetchClient, FetchParams, FetchScope, PartitionFetch};
 
 use super::old_messages;
-use crate::{authorization, connections::RequestId, node::Broker, purgatory::DelayedFetch, replica::TopicIdPartition};
+use crate::{
+    authorization, connections::RequestId, fetch_session::Session, node::Broker, purgatory::DelayedFetch,
+    replica::TopicIdPartition,
+};
 use ottla_wire::Uuid;
 use ottla_wire::{
     BrokerId, ErrorCode, ResponseKind,
@@ -82,12 +85,17 @@ impl Broker {
         }
         self.mark_caught_up_idle(&scope, &results);
         let deadline = cx.now().plus_millis(max_wait_ms);
-        self.purgatory.fetches.insert(id, DelayedFetch { deadline, max_wait_ms, params, scope });
+        let is_exhausted = self.is_exhausted(&params, &results);
+        self.purgatory.fetches.insert(id, DelayedFetch { deadline, max_wait_ms, params, scope, is_exhausted });
     }
 
     /// Completes a delayed fetch if it is satisfied or has timed out.
     pub(crate) fn try_fetch(&mut self, cx: &mut Context<'_>, id: RequestId) {
         let Some(mut delayed) = self.purgatory.fetches.remove(&id) else { return };
+        if self.remains_exhausted(cx, &delayed) {
+            self.purgatory.fetches.insert(id, delayed);
+            return;
+        }
         if self.authorization.is_some() && matches!(delayed.scope, FetchScope::Session(_)) {
             authorization::fetch::authorize_topics(self, cx, id, &mut delayed.params, &mut delayed.scope);
         }
@@ -96,8 +104,31 @@ impl Broker {
             self.send_fetch_response(cx, id, (&delayed.params.client, &delayed.scope), results);
         } else {
             self.mark_caught_up_idle(&delayed.scope, &results);
+            delayed.is_exhausted = self.is_exhausted(&delayed.params, &results);
             self.purgatory.fetches.insert(id, delayed);
         }
+    }
+
+    /// See [`DelayedFetch::is_exhausted`]. ACLs, quotas and a consumer's preferred replica change while a partition does not.
+    fn is_exhausted(&self, params: &FetchParams, results: &ReadResults) -> bool {
+        let may_withhold = self.authorization.is_some() || self.replicas.throttles.leader.is_limited();
+        results.bytes == 0 && params.client.follower.is_some() && !may_withhold
+    }
+
+    /// Whether an exhausted fetch goes on waiting, which the changed partitions alone decide. All partitions of a returning
+    /// follower are active, and they join the ISR one by one.
+    fn remains_exhausted(&mut self, cx: &mut Context<'_>, delayed: &DelayedFetch) -> bool {
+        let FetchScope::Session(id) = delayed.scope else { return false };
+        if !delayed.is_exhausted || delayed.deadline <= cx.now() {
+            return false;
+        }
+        let Some(woken) = self.sessions.get_mut(id).and_then(Session::read_few_woken) else { return false };
+        let results = self.read_each(cx, &delayed.params, &woken, false);
+        let is_waiting = !results.respond_now && self.is_exhausted(&delayed.params, &results);
+        if is_waiting {
+            self.mark_caught_up_idle(&delayed.scope, &results);
+        }
+        is_waiting
     }
 
     /// Reads all partitions of a sessionless fetch, or the active ones of a session. If `first_attempt` is set, also records a
@@ -109,23 +140,22 @@ impl Broker {
         scope: &FetchScope,
         first_attempt: bool,
     ) -> ReadResults {
-        let session_partitions;
-        let partitions: &[PartitionFetch] = match scope {
-            FetchScope::Sessionless(partitions) => partitions,
+        match scope {
+            FetchScope::Sessionless(partitions) => self.read_each(cx, params, partitions, first_attempt),
             FetchScope::Session(id) => {
-                self.sessions.clear_woken(*id);
-                let active = self.sessions.get_mut(*id).map(|session| session.active()).unwrap_or_default();
-                let fetch = |(topic_partition, partition, known): (TopicIdPartition, _, bool)| PartitionFetch {
-                    topic_partition: Some(topic_partition),
-                    topic: TopicName::default(),
-                    id: topic_partition.0,
-                    known,
-                    partition,
-                };
-                session_partitions = active.into_iter().map(fetch).collect::<Vec<_>>();
-                &session_partitions
+                let active = self.sessions.get_mut(*id).map(Session::read_active).unwrap_or_default();
+                self.read_each(cx, params, &active, first_attempt)
             }
-        };
+        }
+    }
+
+    fn read_each(
+        &mut self,
+        cx: &mut Context<'_>,
+        params: &FetchParams,
+        partitions: &[PartitionFetch],
+        first_attempt: bool,
+    ) -> ReadResults {
         let max = self.config.number("fetch.max.bytes").max(1);
         let max =
             if params.client.follower.is_some() { params.max_bytes.max(1) } else { params.max_bytes.clamp(1, max) };
