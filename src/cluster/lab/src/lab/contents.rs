@@ -26,6 +26,15 @@ impl Lab {
         }
         contents
     }
+
+    /// The paths of the files that the user has uploaded, or saved in an editor.
+    pub fn saved_paths(&self) -> impl Iterator<Item = &str> {
+        let uploaded = self.entries.iter().filter_map(|entry| match &entry.input {
+            LabInput::Upload { path, .. } => Some(path.as_str()),
+            _ => None,
+        });
+        uploaded.chain(self.edited_paths.iter().map(|(_, _, path)| path.as_str()))
+    }
 }
 
 /// An initial state and inputs.

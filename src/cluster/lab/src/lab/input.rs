@@ -78,7 +78,8 @@ impl Lab {
                 }
             }
             LabInput::Edited { pid, text } => {
-                let path = ottla_shell::edited_file(self.world(), Pid(*pid)).map(|(path, _)| path.to_owned());
+                let saved = ottla_shell::edited_file(self.world(), Pid(*pid)).filter(|_| text.is_some());
+                let path = saved.map(|(path, _)| path.to_owned());
                 self.edited_paths.extend(path.map(|path| (self.machines.world.now(), *pid, path)));
                 self.xray.edited(Pid(*pid), text.as_deref());
                 self.machines.world.answer(Pid(*pid), u8::from(text.is_none()), text.clone().unwrap_or_default());

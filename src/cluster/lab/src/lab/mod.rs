@@ -71,7 +71,7 @@ pub struct Lab {
     has_diverged: bool,
     /// Requests to edit a file that [`Lab::take_editing`] has not returned yet.
     edit_requests: Vec<EditRequest>,
-    /// The time, process id and path of each [`LabInput::Edited`], which does not name its file.
+    /// The time, process id and path of each file that `nano` saved. [`LabInput::Edited`] does not name its file.
     edited_paths: Vec<(Time, u32, String)>,
     /// A scratch buffer, reused between events to avoid allocations.
     trace: Vec<TraceEvent>,

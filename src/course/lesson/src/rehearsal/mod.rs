@@ -208,11 +208,7 @@ impl Rehearser {
 fn is_file_edited(lab: &Lab, session: &Session) -> bool {
     let step = session.lesson().steps().nth(session.step() as usize);
     let Some(file) = step.and_then(|step| step.staging.edit.as_deref()) else { return false };
-    lab.entries().iter().any(|entry| match &entry.input {
-        LabInput::Upload { path, .. } => path.ends_with(file),
-        LabInput::Edited { text, .. } => text.is_some(),
-        _ => false,
-    })
+    lab.saved_paths().any(|path| path.ends_with(file))
 }
 
 /// Whether the open step is incomplete, has no attempt in progress, and is not a puzzle, whose route is the learner's own.

@@ -229,3 +229,17 @@ fn a_deleted_file_is_listed_with_each_version() {
     assert_eq!((file.path.as_deref(), file.is_deleted), (Some(".env"), true));
     assert_eq!(file.versions, ["A=1", "A=2"]);
 }
+
+#[test]
+fn only_files_that_were_saved_count_as_saved() {
+    let mut sandbox = Sandbox::new(1);
+    let pid = sandbox.open_nano().unwrap();
+    sandbox.apply(LabInput::Edited { pid, text: None });
+    assert_eq!(sandbox.engine.lab().saved_paths().count(), 0);
+
+    let pid = sandbox.open_nano().unwrap();
+    sandbox.apply(LabInput::Edited { pid, text: Some("mine".to_owned()) });
+    sandbox.upload("a.txt", b"a");
+    let names = Vec::from_iter(sandbox.engine.lab().saved_paths().filter_map(|path| path.rsplit('/').next()));
+    assert_eq!(names, ["a.txt", "notes.txt"]);
+}
