@@ -141,6 +141,12 @@ impl<'a> Reopening<'a> {
         resumption.has_ended
     }
 
+    /// Reports that the worker's memory has grown to this size. If that is too large, checkpoints are dropped.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn on_memory_growth(&mut self, bytes: usize) {
+        self.replay.iter_mut().for_each(|resumption| resumption.replay.on_memory_growth(bytes));
+    }
+
     /// How much of the run has been replayed, in thousandths.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub(crate) fn thousandths(&self) -> u32 {

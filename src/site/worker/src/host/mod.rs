@@ -177,6 +177,11 @@ fn now_ms() -> f64 {
     scope.performance().expect_throw("a worker has a clock").now()
 }
 
+/// The size of the worker's memory, which never shrinks.
+fn memory_bytes() -> usize {
+    core::arch::wasm32::memory_size::<0>() * PAGE_BYTES
+}
+
 /// Handles a request. `is_announced` means that the previous worker has sent the updates that precede it.
 fn dispatch(host: &Shared, message: Request, is_announced: bool) {
     if let (Request::Input(_), Some(held)) = (&message, &mut host.borrow_mut().held_inputs) {
@@ -330,7 +335,7 @@ fn tick(shared: &Shared) {
     let elapsed_us = if host.is_storage_behind() { 0 } else { elapsed_us };
     let Some(engine) = &mut host.engine else { return };
     let messages = advance(engine, elapsed_us);
-    engine.report_memory(core::arch::wasm32::memory_size::<0>() * PAGE_BYTES);
+    engine.report_memory(memory_bytes());
     handover::record_call(Call::Advance(elapsed_us));
     host.post_all(&messages);
     host.rehearse();

@@ -1,6 +1,6 @@
 //! Replays a stored run in time slices, so that the page can show the progress and the user can skip the rest.
 
-use super::{Shared, now_ms, python};
+use super::{Shared, memory_bytes, now_ms, python};
 use crate::engine::{Engine, Reopening};
 use gloo_timers::future::TimeoutFuture;
 use ottla_view::messages::SessionUpdate;
@@ -13,8 +13,12 @@ const SLICE_MS: f64 = 150.0;
 /// another lab has been requested.
 pub(super) async fn run(shared: &Shared, mut reopening: Reopening<'_>) -> Option<Result<Engine, String>> {
     shared.borrow_mut().skips_replay = false;
-    let mut deadline_ms = now_ms() + FIRST_SLICE_MS;
+    let (mut deadline_ms, mut used_bytes) = (now_ms() + FIRST_SLICE_MS, memory_bytes());
     while !python::without_download(|| reopening.run(&mut || now_ms() > deadline_ms))? {
+        if memory_bytes() > used_bytes {
+            used_bytes = memory_bytes();
+            reopening.on_memory_growth(used_bytes);
+        }
         shared.borrow().port.post(&SessionUpdate::Replaying(reopening.thousandths()).into());
         TimeoutFuture::new(0).await;
         if shared.borrow().next.is_some() {

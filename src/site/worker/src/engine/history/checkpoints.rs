@@ -25,6 +25,8 @@ const LONG_REPLAY_MS: u64 = 60_000;
 /// Taking one costs more than a tick can spare at such speeds.
 const FAST_SPEED: u32 = 10_000;
 const MAX_SPACING_FACTOR: u32 = 20;
+/// In a replay, a checkpoint is at most this many times further from the end than from the previous checkpoint.
+const REPLAY_AGE_PER_GAP: u64 = 4;
 
 /// The checkpoints of a run, oldest first. Branches share those from their common history.
 #[derive(Clone, Debug)]
@@ -50,6 +52,12 @@ impl Checkpoints {
     pub(super) fn is_due(&self, lab: &Lab, speed: u32) -> bool {
         let between = EVENTS_BETWEEN * u64::from((speed / FAST_SPEED).clamp(1, MAX_SPACING_FACTOR));
         self.all.last().is_some_and(|last| events(lab).saturating_sub(events(&last.lab)) >= between)
+    }
+
+    /// Whether a replay up to `end` should take a checkpoint now. It skips those that thinning would drop before the end.
+    pub(super) fn is_due_in_replay(&self, lab: &Lab, end: Time) -> bool {
+        let gap_us = self.all.last().map_or(0, |last| lab.now().since(last.lab.now()));
+        gap_us >= end.since(lab.now()) / REPLAY_AGE_PER_GAP && self.is_due(lab, FAST_SPEED)
     }
 
     /// Adds a checkpoint.
@@ -167,6 +175,21 @@ mod tests {
         assert_eq!(add(&mut checkpoints), REDUCED_CHECKPOINTS);
         (0..MAX_CHECKPOINTS).for_each(|more| checkpoints.on_memory_growth(BUDGET_BYTES + 1 + more));
         assert_eq!(add(&mut checkpoints), MIN_CHECKPOINTS);
+    }
+
+    #[test]
+    fn a_replay_takes_few_checkpoints_and_most_near_its_end() {
+        let mut snapshot = new_engine(None).snapshot();
+        let (mut checkpoints, end) = (Checkpoints::default(), snapshot.lab.now().plus_millis(1_200_000));
+        checkpoints.add(snapshot.clone());
+        while snapshot.lab.now() < end {
+            snapshot.lab.run_for_ms(1_000);
+            if checkpoints.is_due_in_replay(&snapshot.lab, end) {
+                checkpoints.add(snapshot.clone());
+            }
+        }
+        let ages_ms = Vec::from_iter(checkpoints.all.iter().map(|checkpoint| end.millis_since(checkpoint.lab.now())));
+        assert!(ages_ms.len() <= 20 && ages_ms[1] > 900_000 && ages_ms[ages_ms.len() - 1] < 30_000, "{ages_ms:?}");
     }
 
     #[test]

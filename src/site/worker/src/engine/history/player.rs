@@ -1,4 +1,4 @@
-//! Replays a run at full speed, and records the same checkpoints, timeline and terminal text as a run that is watched.
+//! Replays a run at full speed, with checkpoints, and records the same timeline and terminal text as a run that is watched.
 
 use super::{
     checkpoints::Checkpoints,
@@ -16,8 +16,6 @@ use std::{collections::VecDeque, rc::Rc};
 
 /// The virtual time between two polls of the lab's output, in milliseconds.
 const POLL_MS: u64 = 1_000;
-/// A replay spaces its checkpoints like a live run at this speed, in thousandths of real time.
-const CHECKPOINT_SPEED: u32 = 1_000;
 /// A replay that is not sliced gives up after this many events, so that the page keeps responding.
 const MAX_EVENTS: u64 = 20_000_000;
 /// Events between two checks of the deadline.
@@ -69,6 +67,7 @@ impl RunReplay {
             *player = Player { events: std::mem::take(&mut player.events), ..Player::new(player.snapshot.clone()) };
             self.setup_end = None;
         }
+        player.end = *end;
         for start in self.progress.step_starts.iter().skip(player.checkpoints.step_starts.len()) {
             let position = start.position.filter(|position| position.is_in(entries, *end));
             let lab = &player.snapshot.lab;
@@ -80,6 +79,12 @@ impl RunReplay {
             player.checkpoints.step_starts.push((StepStart { position, ..start.clone() }, snapshot));
         }
         player.advance(entries, Position { entries: entries.len(), at: *end }, should_stop)
+    }
+
+    /// See [`Checkpoints::on_memory_growth`].
+    #[cfg(target_arch = "wasm32")]
+    pub(in crate::engine) fn on_memory_growth(&mut self, bytes: usize) {
+        self.player.checkpoints.on_memory_growth(bytes);
     }
 
     /// The share of the virtual time that has been replayed, in thousandths.
@@ -107,6 +112,8 @@ pub(in crate::engine) struct Player {
     pub(in crate::engine) snapshot: Snapshot,
     pub(super) checkpoints: Checkpoints,
     pub(super) timeline: Timeline,
+    /// Where the replay will end.
+    end: Time,
     /// The last lines of the event log.
     events: VecDeque<EventLine>,
     /// Editors that are still open.
@@ -118,7 +125,14 @@ impl Player {
     pub(in crate::engine) fn new(snapshot: Snapshot) -> Player {
         let (mut checkpoints, timeline) = (Checkpoints::default(), Timeline::new(snapshot.lab.now()));
         checkpoints.add(snapshot.clone());
-        Player { snapshot, checkpoints, timeline, events: VecDeque::new(), editing: Vec::new() }
+        Player {
+            end: snapshot.lab.now(),
+            snapshot,
+            checkpoints,
+            timeline,
+            events: VecDeque::new(),
+            editing: Vec::new(),
+        }
     }
 
     /// Applies the entries up to a position. Returns false if `should_stop` ended that early; another call continues.
@@ -139,6 +153,7 @@ impl Player {
 
     /// Applies these inputs and runs up to `until`. Returns false if it stopped early because the run has too many events.
     pub(in crate::engine) fn replay(&mut self, inputs: &[Entry], until: Time) -> bool {
+        self.end = until;
         self.replay_until(inputs, until, &mut has_too_many_events)
     }
 
@@ -197,7 +212,7 @@ impl Player {
         self.events.drain(..self.events.len().saturating_sub(MAX_EVENT_LINES));
         self.editing.extend(lab.take_editing());
         self.editing.retain(|editing| lab.world().processes().any(|process| process.pid.0 == editing.pid));
-        if self.checkpoints.is_due(&self.snapshot.lab, CHECKPOINT_SPEED) {
+        if self.checkpoints.is_due_in_replay(&self.snapshot.lab, self.end) {
             self.checkpoints.add(self.snapshot.clone());
         }
     }
