@@ -65,6 +65,13 @@ fn the_pinned_journal_replays_to_the_pinned_hash() {
     assert_eq!(format!("{hash:016x}"), stored.trim(), "UPDATE=1 rewrites it after an intended change of the engine");
 }
 
+/// Failovers and a throttled reassignment, in which the brokers and the controller skip the partitions that have not changed.
+#[test]
+fn a_zookeeper_journal_with_many_partitions_replays_to_its_hash() {
+    let journal = LabJournal::parse(&fs::read_to_string(file("zookeeper.journal")).unwrap()).unwrap();
+    assert_eq!(Lab::replay(&journal).unwrap().state_hash(), 0x5741_0be6_b6cc_ff26);
+}
+
 /// A user's file may come from any version, and an editor may have changed its encoding and line endings.
 #[test]
 fn journals_of_other_versions_open() {
