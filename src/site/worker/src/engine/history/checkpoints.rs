@@ -26,7 +26,7 @@ const LONG_REPLAY_MS: u64 = 60_000;
 const FAST_SPEED: u32 = 10_000;
 const MAX_SPACING_FACTOR: u32 = 20;
 /// In a replay, a checkpoint is at most this many times further from the end than from the previous checkpoint.
-const REPLAY_AGE_PER_GAP: u64 = 4;
+const REPLAY_AGE_PER_GAP: u64 = 16;
 
 /// The checkpoints of a run, oldest first. Branches share those from their common history.
 #[derive(Clone, Debug)]
@@ -189,7 +189,8 @@ mod tests {
             }
         }
         let ages_ms = Vec::from_iter(checkpoints.all.iter().map(|checkpoint| end.millis_since(checkpoint.lab.now())));
-        assert!(ages_ms.len() <= 20 && ages_ms[1] > 900_000 && ages_ms[ages_ms.len() - 1] < 30_000, "{ages_ms:?}");
+        let gaps_ms = Vec::from_iter(ages_ms.windows(2).map(|pair| pair[0] - pair[1]));
+        assert!(gaps_ms[0] > 60_000 && gaps_ms[gaps_ms.len() - 1] < 30_000, "{gaps_ms:?}");
     }
 
     #[test]
