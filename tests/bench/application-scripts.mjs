@@ -16,6 +16,8 @@ const ROW_SCHEMA = JSON.stringify({
  * @returns {import('./script.mjs').Script['steps']}
  */
 const python = (programs) => (input) => [
+  // In the page, source files outlive a reset of the lab.
+  'rm -f producer.py consumer.py',
   `${create()} && ${append('producer.py', ...programs(input).producer)} && ${append('consumer.py', ...programs(input).consumer)}`,
   // The page downloads the interpreter on its first use.
   'python3 -c pass',
