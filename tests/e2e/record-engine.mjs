@@ -19,6 +19,8 @@ const AFTERWARDS_MS = 60_000;
 const HURRY_MS = 500;
 /** Some functions run only when requests meet, so a short run is repeated with each of these pauses. */
 const PAUSES_MS = [0, 0, 0, 0, 100, 200, 350, 500, 800, 1_300];
+/** Which functions the first lesson runs depends on when its inputs meet the engine's ticks, so it is played this often with animations. */
+const ANIMATED_RUNS = 9;
 /** The real time after which a run counts as stuck. */
 const TIMEOUT_MS = 600_000;
 
@@ -81,6 +83,12 @@ const playLesson = (id) => async (page) => {
 };
 
 /** @type {Play} */
+async function animatedFirstLesson(page) {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await firstLesson(page);
+}
+
+/** @type {Play} */
 async function goOnToSecondLesson(page) {
   await firstLesson(page);
   const [second] = await restOfBasics();
@@ -92,6 +100,7 @@ async function goOnToSecondLesson(page) {
 test('the first lesson', { concurrency: 2 }, (t) => record(t, 'first.marks', [
   ['#/lesson/first-records', firstLesson],
   ['#/lesson/first-records', firstLessonWithMistakes],
+  ...Array(ANIMATED_RUNS).fill(['#/lesson/first-records', animatedFirstLesson]),
   ...PAUSES_MS.map((pauseMs) => ['#/lesson/first-records', (page) => rushToFirstRecord(page, pauseMs)]),
 ]));
 
