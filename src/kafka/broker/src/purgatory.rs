@@ -30,7 +30,7 @@ pub(crate) struct DelayedFetch {
     pub(crate) params: FetchParams,
     pub(crate) scope: FetchScope,
     /// Whether its last read found no records, and withheld none. Only a partition that changes can then complete it.
-    pub(crate) is_exhausted: bool,
+    pub(crate) is_empty: bool,
 }
 
 /// A request to delete records that waits for the other replicas.

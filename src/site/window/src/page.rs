@@ -34,7 +34,7 @@ extern "C" {
     /// The engine's wasm module, provided by `www/boot.js`.
     #[wasm_bindgen(js_name = ottlaEngine)]
     fn engine_module() -> Promise;
-    /// The engine's lazy chunk, once it has been downloaded. The promise never rejects.
+    /// The engine's chunks, once they have been downloaded. The promise never rejects.
     #[wasm_bindgen(js_name = ottlaEngineChunk)]
     fn engine_chunk() -> Promise;
     /// Shows that the engine could not be started, with a Reload button.

@@ -32,7 +32,7 @@ pub use splitter::{FrameSplitter, MAX_FRAME_BYTES, length_prefixed};
 pub use streams::{STREAMS_APIS, refuse_streams};
 pub use throttle::throttle_time_ms;
 
-/// The initial capacity of a frame's buffer. Heartbeats and empty fetches fit into it.
+/// The initial capacity of a frame's buffer. It saves a small frame several reallocations.
 const SMALL_FRAME_BYTES: usize = 128;
 
 #[cfg(test)]

@@ -106,7 +106,7 @@ pub struct Engine {
     last_running: Vec<Option<Running>>,
     last_goals: Vec<GoalRow>,
     last_status: Option<(LessonStatus, StepVerdict, Leftovers)>,
-    /// `None` until the host starts rehearsals, whose code is in the lazy chunk.
+    /// `None` until the host starts rehearsals, whose code is in a chunk.
     rehearser: Option<Box<Rehearser>>,
     pacer: moments::Pacer,
     /// The run's history and the other branches.

@@ -85,14 +85,14 @@ impl Broker {
         }
         self.mark_caught_up_idle(&scope, &results);
         let deadline = cx.now().plus_millis(max_wait_ms);
-        let is_exhausted = self.is_exhausted(&params, &results);
-        self.purgatory.fetches.insert(id, DelayedFetch { deadline, max_wait_ms, params, scope, is_exhausted });
+        let is_empty = self.is_empty_fetch(&params, &results);
+        self.purgatory.fetches.insert(id, DelayedFetch { deadline, max_wait_ms, params, scope, is_empty });
     }
 
     /// Completes a delayed fetch if it is satisfied or has timed out.
     pub(crate) fn try_fetch(&mut self, cx: &mut Context<'_>, id: RequestId) {
         let Some(mut delayed) = self.purgatory.fetches.remove(&id) else { return };
-        if self.remains_exhausted(cx, &delayed) {
+        if self.remains_empty(cx, &delayed) {
             self.purgatory.fetches.insert(id, delayed);
             return;
         }
@@ -104,27 +104,27 @@ impl Broker {
             self.send_fetch_response(cx, id, (&delayed.params.client, &delayed.scope), results);
         } else {
             self.mark_caught_up_idle(&delayed.scope, &results);
-            delayed.is_exhausted = self.is_exhausted(&delayed.params, &results);
+            delayed.is_empty = self.is_empty_fetch(&delayed.params, &results);
             self.purgatory.fetches.insert(id, delayed);
         }
     }
 
-    /// See [`DelayedFetch::is_exhausted`]. ACLs, quotas and a consumer's preferred replica change while a partition does not.
-    fn is_exhausted(&self, params: &FetchParams, results: &ReadResults) -> bool {
+    /// See [`DelayedFetch::is_empty`]. ACLs, quotas and a consumer's preferred replica change while a partition does not.
+    fn is_empty_fetch(&self, params: &FetchParams, results: &ReadResults) -> bool {
         let may_withhold = self.authorization.is_some() || self.replicas.throttles.leader.is_limited();
         results.bytes == 0 && params.client.follower.is_some() && !may_withhold
     }
 
-    /// Whether an exhausted fetch goes on waiting, which the changed partitions alone decide. All partitions of a returning
-    /// follower are active, and they join the ISR one by one.
-    fn remains_exhausted(&mut self, cx: &mut Context<'_>, delayed: &DelayedFetch) -> bool {
+    /// Whether an empty fetch stays in the purgatory. This reads only the changed partitions, because all partitions of a
+    /// restarted follower are active, and it joins their ISRs one by one.
+    fn remains_empty(&mut self, cx: &mut Context<'_>, delayed: &DelayedFetch) -> bool {
         let FetchScope::Session(id) = delayed.scope else { return false };
-        if !delayed.is_exhausted || delayed.deadline <= cx.now() {
+        if !delayed.is_empty || delayed.deadline <= cx.now() {
             return false;
         }
         let Some(woken) = self.sessions.get_mut(id).and_then(Session::read_few_woken) else { return false };
         let results = self.read_each(cx, &delayed.params, &woken, false);
-        let is_waiting = !results.respond_now && self.is_exhausted(&delayed.params, &results);
+        let is_waiting = !results.respond_now && self.is_empty_fetch(&delayed.params, &results);
         if is_waiting {
             self.mark_caught_up_idle(&delayed.scope, &results);
         }
