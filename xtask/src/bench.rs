@@ -5,7 +5,7 @@ use clap::{Arg, ArgMatches, arg, builder::PossibleValue};
 
 use crate::{
     clients,
-    process::{Result, cargo, executable, root, run},
+    process::{Result, executable, root, run},
     setup,
     site::{self, Profile},
     suite::needs::{self, Need},
@@ -70,11 +70,10 @@ pub(crate) fn page(profile: Profile, name: &str) -> Result<()> {
     run("page benchmark", node.env("DIST", dist).current_dir(setup::end_to_end_dir()))
 }
 
-/// Builds the `ottla` binary as `cargo install` does but without Python, and compares it with Apache Kafka, or with
-/// another configuration of itself if `flags` select one.
+/// Builds the `ottla` binary as `cargo install` does, and compares it with Apache Kafka, or with another
+/// configuration of itself if `flags` select one.
 pub(crate) fn serve<'a>(flags: impl Iterator<Item = &'a str>) -> Result<()> {
-    let mut build = cargo(&["build", "--locked", "--release", "--package", "ottla-native"]);
-    run("release build", build.arg("--no-default-features"))?;
+    needs::provide_all(&[Need::ReleaseBinary])?;
     let mut python = Command::new("python3");
     python.arg(root().join("tests/rig/throughput.py")).arg(executable("release", "ottla"));
     run("benchmark", python.args(flags.map(|flag| format!("--{flag}"))))
