@@ -26,6 +26,8 @@ export class DownloadIndicator {
     this.#box.style.cssText = STYLE;
     this.#message.setAttribute('role', 'status');
     this.#progress.setAttribute('aria-label', messages.loading);
+    // On a phone, a second line would cover the toolbar.
+    this.#progress.style.width = 'min(10rem, 20vw)';
     this.#reload.className = 'button';
     this.#reload.textContent = 'Reload';
     this.#reload.style.cssText = 'flex: none; pointer-events: auto;';

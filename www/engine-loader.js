@@ -18,7 +18,7 @@ const REST_BYTES = 0;
 const FIRST_LESSON = /^#\/*lesson\/first-records\b/;
 
 const indicator = new DownloadIndicator('chunk', {
-  loading: 'Downloading the rest of the Kafka engine…',
+  loading: 'Downloading the engine…',
   failed: 'Ottla could not download the rest of the Kafka engine, and keeps trying. The lab continues when it arrives. Check your connection.',
 });
 
