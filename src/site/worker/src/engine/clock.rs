@@ -8,6 +8,10 @@ use ottla_world::Time;
 
 /// The maximum real time that one tick catches up on, in microseconds.
 pub(super) const MAX_TICK_US: u64 = 250_000;
+/// The real time that a tick should take at most, in microseconds. An input waits for one tick, and a save for several.
+const TICK_WORK_US: u64 = 200_000;
+/// The real time that even the most expensive tick catches up on, in microseconds.
+const MIN_TICK_US: u64 = 1_000;
 /// The maximum number of events per tick.
 const MAX_EVENTS_PER_TICK: u32 = 30_000;
 /// The allowed speeds, in thousandths of real time: 0.1x to 10,000x, which is about as fast as a browser runs an idle
@@ -77,6 +81,13 @@ impl Clock {
     }
 }
 
+/// The real time that the next tick may catch up on, after one that needed `work_us` for `elapsed_us`.
+///
+/// The budget of events is not enough, because an event with a large record costs many times more than others.
+pub fn tick_limit_us(elapsed_us: u64, work_us: u64) -> u64 {
+    (elapsed_us.clamp(MIN_TICK_US, MAX_TICK_US) * TICK_WORK_US / work_us.max(1)).max(MIN_TICK_US)
+}
+
 /// Runs the lab up to `until`, until the tick's event budget is used, or until a Python program waits for the
 /// interpreter's download. Recorded inputs are applied at their times, and `on_input` is called before each.
 pub(super) fn advance_to(
@@ -99,4 +110,23 @@ pub(super) fn advance_to(
         }
     }
     playback.apply_due(lab, &mut on_input);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_tick_after_an_expensive_one_catches_up_on_less() {
+        assert_eq!(tick_limit_us(2_500_000, 2_500_000), 20_000);
+        assert_eq!(tick_limit_us(20_000, 200_000), 20_000);
+        assert_eq!(tick_limit_us(20_000, 60_000_000), MIN_TICK_US);
+    }
+
+    #[test]
+    fn a_cheap_tick_lifts_the_limit() {
+        for (elapsed_us, work_us) in [(0, 0), (MIN_TICK_US, 500), (33_000, 20_000)] {
+            assert!(tick_limit_us(elapsed_us, work_us) >= MAX_TICK_US);
+        }
+    }
 }

@@ -32,7 +32,7 @@ mod snapshot;
 mod steps;
 mod updates;
 
-pub use clock::Clock;
+pub use clock::{Clock, tick_limit_us};
 pub use link::LinkTarget;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use open::in_variant;

@@ -23,7 +23,7 @@ use self::{
     temporary::TemporaryRun,
 };
 use crate::{
-    engine::{Engine, reference},
+    engine::{Engine, reference, tick_limit_us},
     messages::msg,
     port::{self, Port},
 };
@@ -70,6 +70,8 @@ struct Host {
     /// A request that arrived while another lab was being opened. Only the latest is retained.
     next: Option<OpenRequest>,
     last_tick_ms: f64,
+    /// The real time that the next tick may catch up on.
+    tick_limit_us: u64,
     /// When the lab was requested. For the first lab, this is when the worker started.
     requested_ms: f64,
     /// Whether the previous engine crashed and no lab has been opened since.
@@ -136,6 +138,7 @@ pub fn start() {
         held_inputs: None,
         next: None,
         last_tick_ms: 0.0,
+        tick_limit_us: u64::MAX,
         requested_ms: 0.0,
         after_crash: false,
         skips_replay: false,
@@ -332,10 +335,11 @@ fn tick(shared: &Shared) {
     let now = now_ms();
     let elapsed_us = ((now - host.last_tick_ms).max(0.0) * 1000.0) as u64;
     host.last_tick_ms = now;
-    let elapsed_us = if host.is_storage_behind() { 0 } else { elapsed_us };
+    let elapsed_us = if host.is_storage_behind() { 0 } else { elapsed_us.min(host.tick_limit_us) };
     let Some(engine) = &mut host.engine else { return };
     let messages = advance(engine, elapsed_us);
     engine.report_memory(memory_bytes());
+    host.tick_limit_us = tick_limit_us(elapsed_us, ((now_ms() - now) * 1000.0) as u64);
     handover::record_call(Call::Advance(elapsed_us));
     host.post_all(&messages);
     host.rehearse();
