@@ -244,7 +244,7 @@ impl PythonProcess {
             }
         };
         if !KafkaPython::is_delivery(&pending.call) {
-            self.pacing.count(cx.now().since(pending.starts_at), matches!(outcome, None | Some(Outcome::Raised(_))));
+            self.pacing.count(cx.now().since(pending.starts_at), outcome.as_ref());
         }
         if let (Some(Outcome::Received(records)), Reply::Return(value)) = (&outcome, &reply) {
             self.services.remember_orders(records, value);
