@@ -7,15 +7,15 @@ use super::transactions::{BatchStatus, CleanedTransactions};
 use crate::PartitionLog;
 use crate::names::LOG_SUFFIX;
 use crate::segment::Headers;
-use bytes::Bytes;
 use ottla_collections::OrderedMap;
 use ottla_records::{Limits, RecordError};
 use ottla_world::Disk;
+use twox_hash::XxHash3_128;
 
-/// A map from each record key to its latest offset.
+/// A map from each record key to its latest offset. Like Kafka's, it holds only a 128-bit hash of each key.
 #[derive(Debug, Default)]
 pub(super) struct OffsetMap {
-    offsets: OrderedMap<Bytes, i64>,
+    offsets: OrderedMap<u128, i64>,
     latest_offset: i64,
 }
 
@@ -64,7 +64,7 @@ impl OffsetMap {
     fn put_records(&mut self, records: Vec<ottla_records::Record>, start: i64) {
         for record in records.into_iter().filter(|record| record.offset >= start) {
             if let Some(key) = record.key {
-                self.offsets.insert(key, record.offset);
+                self.offsets.insert(XxHash3_128::oneshot(&key), record.offset);
             }
         }
     }
@@ -76,7 +76,7 @@ impl OffsetMap {
 
     /// The latest offset of a key, if the key occurs in the mapped range.
     pub(super) fn get(&self, key: &[u8]) -> Option<i64> {
-        self.offsets.get(key).copied()
+        self.offsets.get(&XxHash3_128::oneshot(key)).copied()
     }
 
     pub(super) fn len(&self) -> u64 {
