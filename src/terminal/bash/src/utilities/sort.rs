@@ -35,6 +35,14 @@ struct Key {
     modifiers: String,
 }
 
+/// A line with the text of each key, which is found once and not in every comparison.
+struct KeyedLine<'a> {
+    /// The start of a first key without options, or zero. It decides most comparisons without a cache miss.
+    prefix: u128,
+    text: &'a [u8],
+    keys: Vec<&'a [u8]>,
+}
+
 impl Key {
     fn read(text: &str, common: &str) -> Result<Key, Failure> {
         let failure = |message: String| Failure::new(2, message);
@@ -249,8 +257,14 @@ impl Sort {
         &line[from..to.max(from)]
     }
 
-    fn compare_by(&self, a: &[u8], b: &[u8], key: &Key) -> Ordering {
-        let (mut x, mut y) = (self.part(a, key), self.part(b, key));
+    fn keyed<'a>(&self, text: &'a [u8]) -> KeyedLine<'a> {
+        let keys: Vec<_> = self.keys.iter().map(|key| self.part(text, key)).collect();
+        let plain = if self.keys[0].modifiers.is_empty() { keys[0] } else { &[] };
+        let prefix = u128::from_be_bytes(std::array::from_fn(|index| plain.get(index).copied().unwrap_or(0)));
+        KeyedLine { prefix, text, keys }
+    }
+
+    fn compare_by(mut x: &[u8], mut y: &[u8], key: &Key) -> Ordering {
         let has = |letter| key.modifiers.contains(letter);
         if has('b') {
             (x, y) = (x.trim_ascii_start(), y.trim_ascii_start());
@@ -271,18 +285,22 @@ impl Sort {
         if has('r') { order.reverse() } else { order }
     }
 
-    fn compare(&self, a: &[u8], b: &[u8]) -> Ordering {
-        let by_keys = self.keys.iter().map(|key| self.compare_by(a, b, key)).find(|order| order.is_ne());
+    fn compare(&self, a: &KeyedLine<'_>, b: &KeyedLine<'_>) -> Ordering {
+        if a.prefix != b.prefix {
+            return a.prefix.cmp(&b.prefix);
+        }
+        let pairs = a.keys.iter().zip(&b.keys).zip(&self.keys);
+        let by_keys = pairs.map(|((x, y), key)| Sort::compare_by(x, y, key)).find(|order| order.is_ne());
         match by_keys {
             Some(order) => order,
             None if self.args.has('u') || self.args.has('s') => Ordering::Equal,
-            None if self.args.has('r') => b.cmp(a),
-            None => a.cmp(b),
+            None if self.args.has('r') => b.text.cmp(a.text),
+            None => a.text.cmp(b.text),
         }
     }
 
     /// `-c` and `-C`: finds the first line that is out of order.
-    fn check(&self, io: &mut Io<'_, '_>, lines: &[Vec<u8>]) -> u8 {
+    fn check(&self, io: &mut Io<'_, '_>, lines: &[KeyedLine<'_>]) -> u8 {
         let disorder = lines.windows(2).position(|pair| {
             let order = self.compare(&pair[0], &pair[1]);
             order.is_gt() || (order.is_eq() && self.args.has('u'))
@@ -291,7 +309,7 @@ impl Sort {
             None => 0,
             Some(at) => {
                 if self.args.has('c') {
-                    io.error(format!("-:{}: disorder: {}", at + 2, String::from_utf8_lossy(&lines[at + 1])));
+                    io.error(format!("-:{}: disorder: {}", at + 2, String::from_utf8_lossy(lines[at + 1].text)));
                 }
                 1
             }
@@ -314,7 +332,8 @@ impl Filter for Sort {
     }
 
     fn end(&mut self, io: &mut Io<'_, '_>) -> u8 {
-        let mut lines = std::mem::take(&mut self.lines);
+        let texts = std::mem::take(&mut self.lines);
+        let mut lines: Vec<_> = texts.iter().map(|text| self.keyed(text)).collect();
         if self.args.has('c') || self.args.has('C') {
             return self.check(io, &lines);
         }
@@ -324,15 +343,16 @@ impl Filter for Sort {
             let hash = |line: &[u8]| {
                 line.iter().fold(salt, |hash, byte| (hash ^ u64::from(*byte)).wrapping_mul(0x100_0000_01b3))
             };
-            lines.stable_sort_by_key(|line| (hash(line), line.clone()));
+            lines.stable_sort_by_key(|line| (hash(line.text), line.text));
         } else {
-            lines.stable_sort_by(|a, b| self.compare(a, b));
+            // Unlike `stable_sort_by`, this moves the prefixes, and so reads them in order.
+            lines.sort_by(|a, b| self.compare(a, b));
         }
         if self.args.has('u') {
             lines.dedup_by(|a, b| self.compare(a, b) == Ordering::Equal);
         }
         let end = [self.line_end()];
-        let text: Vec<u8> = lines.into_iter().flat_map(|line| [line.as_slice(), &end].concat()).collect();
+        let text: Vec<u8> = lines.iter().flat_map(|line| [line.text, &end]).collect::<Vec<_>>().concat();
         match self.args.value('o') {
             None => io.write(&text),
             Some(file) => {
@@ -354,6 +374,12 @@ mod tests {
     fn sorts_by_options_and_keys() {
         let cases = [
             ("", "b B a", "B a b"),
+            (
+                "",
+                "0123456789abcdefz 0123456789abcdef 0123456789abcdefa",
+                "0123456789abcdef 0123456789abcdefa 0123456789abcdefz",
+            ),
+            ("-t: -k2,2", "c:a\0 b:a a:b", "b:a c:a\0 a:b"),
             ("-n", "10 9 -1 x", "-1 x 9 10"),
             ("-h", "2M 1K 900 1G", "900 1K 2M 1G"),
             ("-V", "4.10 4.9 4.2", "4.2 4.9 4.10"),
@@ -364,9 +390,10 @@ mod tests {
         for (options, lines, expected) in cases {
             let options: Vec<String> = options.split_whitespace().map(str::to_owned).collect();
             let (sort, _) = sort(&options).unwrap();
-            let mut lines: Vec<&str> = lines.split(' ').collect();
-            lines.sort_by(|a, b| sort.compare(a.as_bytes(), b.as_bytes()));
-            lines.dedup_by(|a, b| sort.args.has('u') && sort.compare(a.as_bytes(), b.as_bytes()).is_eq());
+            let mut lines: Vec<_> = lines.split(' ').map(|line| sort.keyed(line.as_bytes())).collect();
+            lines.sort_by(|a, b| sort.compare(a, b));
+            lines.dedup_by(|a, b| sort.args.has('u') && sort.compare(a, b).is_eq());
+            let lines: Vec<_> = lines.iter().map(|line| String::from_utf8_lossy(line.text)).collect();
             assert_eq!(lines.join(" "), expected, "{options:?}");
         }
         assert!(sort(&["-k0".to_owned()]).is_err() && sort(&["-kx".to_owned()]).is_err());
