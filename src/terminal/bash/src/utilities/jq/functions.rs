@@ -10,6 +10,7 @@ use super::{
     shared::{Array, Text},
     tree::Filter,
 };
+use std::cmp::Ordering;
 
 /// Functions that evaluate their own arguments or control their own output, with their arities.
 const FILTER_FUNCTIONS: &[(&str, usize)] = &[
@@ -359,13 +360,16 @@ fn by_key<'p>(
     for value in values.iter() {
         let key = run.eval_all(key, bindings, value)?;
         run.budget.charge(key.iter().map(Json::size).sum())?;
-        keyed.push((key, value.clone()));
+        // The copy of the key's start decides most comparisons, with one cache miss less.
+        keyed.push((key.first().cloned().unwrap_or(Json::Null), key, value.clone()));
     }
-    keyed.sort_by(|(a, _), (b, _)| compare_lists(a, b));
+    keyed.sort_by(|a, b| {
+        a.0.compare_with(&b.0, Ordering::Equal).then_with(|| compare_lists(&a.1, &b.1, Ordering::Equal))
+    });
     let mut groups: Vec<(Vec<Json>, Vec<Json>)> = Vec::new();
-    for (key, value) in keyed {
+    for (_, key, value) in keyed {
         match groups.last_mut() {
-            Some((last, group)) if compare_lists(last, &key).is_eq() => group.push(value),
+            Some((last, group)) if compare_lists(last, &key, Ordering::Less).is_eq() => group.push(value),
             _ => groups.push((key, vec![value])),
         }
     }

@@ -136,11 +136,16 @@ impl Json {
 
     /// Compares values in the order of `sort`: null, false, true, numbers, strings, arrays, objects.
     pub(super) fn compare(&self, other: &Json) -> Ordering {
+        self.compare_with(other, Ordering::Less)
+    }
+
+    /// `nans` is the order of two NaNs. In jq it is `Less`, but a sort needs `Equal`, or it may panic.
+    pub(super) fn compare_with(&self, other: &Json, nans: Ordering) -> Ordering {
         match (self, other) {
-            // Any comparison with NaN yields `Less`.
-            (Json::Number(a), Json::Number(b)) => a.partial_cmp(b).unwrap_or(Ordering::Less),
+            (Json::Number(a), Json::Number(b)) if a.is_nan() && b.is_nan() => nans,
+            (Json::Number(a), Json::Number(b)) => a.partial_cmp(b).unwrap_or_else(|| b.is_nan().cmp(&a.is_nan())),
             (Json::Text(a), Json::Text(b)) => a.cmp(b),
-            (Json::Array(a), Json::Array(b)) => compare_lists(a, b),
+            (Json::Array(a), Json::Array(b)) => compare_lists(a, b, nans),
             (Json::Object(a), Json::Object(b)) => {
                 let sorted = |object: &Object| {
                     let mut keys: Vec<Text> = object.keys().cloned().collect();
@@ -149,7 +154,7 @@ impl Json {
                 };
                 let keys = sorted(a);
                 keys.cmp(&sorted(b)).then_with(|| {
-                    let orders = keys.iter().map(|key| a[key].compare(&b[key]));
+                    let orders = keys.iter().map(|key| a[key].compare_with(&b[key], nans));
                     orders.into_iter().find(|o| o.is_ne()).unwrap_or(Ordering::Equal)
                 })
             }
@@ -215,8 +220,8 @@ impl Json {
 }
 
 /// Compares arrays or paths, element by element.
-pub(super) fn compare_lists(a: &[Json], b: &[Json]) -> Ordering {
-    let unequal = a.iter().zip(b).map(|(a, b)| a.compare(b)).find(|o| o.is_ne());
+pub(super) fn compare_lists(a: &[Json], b: &[Json], nans: Ordering) -> Ordering {
+    let unequal = a.iter().zip(b).map(|(a, b)| a.compare_with(b, nans)).find(|o| o.is_ne());
     unequal.unwrap_or_else(|| a.len().cmp(&b.len()))
 }
 

@@ -10,6 +10,7 @@ use super::{
     tree::Filter,
 };
 use ottla_collections::OrderedSet;
+use std::cmp::Ordering;
 
 type Result<T> = std::result::Result<T, Stop>;
 
@@ -240,7 +241,7 @@ fn are_siblings(first: &[Json], second: &[Json]) -> bool {
 /// Fails if a path is invalid.
 pub(super) fn delete_paths(budget: &mut Budget, mut value: Json, mut paths: Vec<Vec<Json>>) -> Result<Json> {
     // Delete from the end, so that earlier indices stay valid.
-    paths.sort_by(|a, b| compare_lists(b, a));
+    paths.sort_by(|a, b| compare_lists(b, a, Ordering::Equal));
     for siblings in paths.chunk_by(|a, b| are_siblings(a, b)) {
         let Some((first, parent)) = siblings[0].split_last() else { return Ok(Json::Null) };
         let keys = siblings.iter().filter_map(|path| path.last());
