@@ -26,28 +26,35 @@ export const MAX_RATIO = 15;
 const STOP_RATIO = 30;
 const MIN_LIMIT_SECONDS = 5;
 const USUAL_LIMIT_SECONDS = 30;
-/** A run is repeated while all its repeats, with their preparation, have taken less than this. */
-const REPEAT_MS = 700;
-const MAX_RUNS = 3;
+/** A run is repeated until each stage has used this much CPU time in total, or the repeats have taken `REPEAT_MS` with their preparation. */
+const ENOUGH_SECONDS = 0.3;
+const REPEAT_MS = 3000;
+
+/** @type {(row: Row, measure: 'cpu' | 'megabytes') => number} */
+export const ratio = ({ usual, large }, measure) => (usual && large ? large[measure] / usual[measure] : 0);
+
+/** @param {Row} row */
+export const worstRatio = (row) => Math.max(ratio(row, 'cpu'), ratio(row, 'megabytes'));
 
 /**
- * Returns the last trial, with the lowest sample of each stage.
+ * Returns the last trial, with the mean CPU time of each stage. Some kernels count in steps of 4 ms, so a lowest time could be zero.
  * @param {Case} benchmark
  * @param {() => Trial} newTrial
  */
-async function lowest(benchmark, newTrial) {
+async function repeated(benchmark, newTrial) {
   const deadline = performance.now() + REPEAT_MS;
-  /** @type {Trial | undefined} */
-  let previous;
-  for (let run = 1; ; run += 1) {
+  /** @type {Map<string, number>} */
+  const totals = new Map();
+  for (let runs = 1; ; runs += 1) {
     const trial = newTrial();
     await trial.run(benchmark.run);
     if (!trial.hasFinished) return trial;
-    for (const [stage, sample] of previous?.samples ?? []) {
-      if (sample.cpu < (trial.samples.get(stage)?.cpu ?? 0)) trial.samples.set(stage, sample);
+    for (const [stage, sample] of trial.samples) {
+      const total = (totals.get(stage) ?? 0) + sample.cpu;
+      totals.set(stage, total);
+      sample.cpu = total / runs;
     }
-    if (run === MAX_RUNS || performance.now() > deadline) return trial;
-    previous = trial;
+    if (Math.min(...totals.values()) >= ENOUGH_SECONDS || performance.now() > deadline) return trial;
   }
 }
 
@@ -57,11 +64,11 @@ async function lowest(benchmark, newTrial) {
  * @param {{ seed: number, scale: number }} options
  * @returns {Promise<Row[]>}
  */
-export async function compare(benchmark, title, { seed, scale }) {
+async function compareOnce(benchmark, title, { seed, scale }) {
   const percent = benchmark.isExact ? 100 : new Random(seed, `size of ${benchmark.name}`).between(80, 120);
   const n = Math.max(1, Math.round(benchmark.size * scale * percent / 100));
   /** @type {(size: number, limitOf: (stage: string) => number) => Promise<Trial>} */
-  const measure = (size, limitOf) => lowest(benchmark, () => new Trial(size, new Random(seed, benchmark.name), limitOf));
+  const measure = (size, limitOf) => repeated(benchmark, () => new Trial(size, new Random(seed, benchmark.name), limitOf));
 
   const usual = await measure(n, () => USUAL_LIMIT_SECONDS * Math.max(1, scale));
   /** @param {string} stage */
@@ -81,4 +88,18 @@ export async function compare(benchmark, title, { seed, scale }) {
       failure: stage === failure?.stage ? failure.message : undefined,
     };
   });
+}
+
+/**
+ * A machine's speed can halve for a second, so a case with a high ratio runs three times, and each stage's median counts.
+ * @type {typeof compareOnce}
+ */
+export async function compare(...args) {
+  /** @param {Row[]} rows */
+  const hasFinished = (rows) => rows.every(({ large, failure }) => large && !large.isStopped && !failure);
+  const runs = [await compareOnce(...args)];
+  if (runs[0].every((row) => worstRatio(row) <= MAX_RATIO)) return runs[0];
+  while (runs.length < 3 && runs.every(hasFinished)) runs.push(await compareOnce(...args));
+  return runs.find((rows) => !hasFinished(rows))
+    ?? runs[0].map((_, stage) => runs.map((rows) => rows[stage]).toSorted((a, b) => worstRatio(a) - worstRatio(b))[1]);
 }

@@ -122,7 +122,8 @@ export const KAFKA_SCRIPTS = [
       `${create()} && kafka-transactions.sh ${SERVER} list`,
       {
         name: 'commit',
-        time: `${produce(n, bytes, 200)} --transactional-id ${word} --transaction-duration-ms 1`,
+        // The tool catches up on its start in one transaction, which at a higher rate would hold most records.
+        time: `${produce(n, bytes, 20)} --transactional-id ${word} --transaction-duration-ms 1`,
         check: `${KCAT} -C -t t -e -q | wc -l`,
       },
       { name: 'read', time: `${CONSUMER} --isolation-level read_committed --max-messages ${n} | wc -l` },

@@ -1,6 +1,6 @@
 // @ts-check
 // Formats the results.
-import { MAX_RATIO } from './compare.mjs';
+import { MAX_RATIO, ratio, worstRatio } from './compare.mjs';
 
 /** @typedef {import('./compare.mjs').Row} Row */
 
@@ -19,14 +19,8 @@ const HEADER = [
   line('Case', ['size', 'usual', 'large', 'ratio', 'usual', 'large', 'ratio', 'large']),
 ];
 
-/** @type {(row: Row, measure: 'cpu' | 'megabytes') => number} */
-const ratio = ({ usual, large }, measure) => (usual && large ? large[measure] / usual[measure] : 0);
-
 /** @param {Row} row */
 const isStopped = ({ usual, large }) => Boolean(usual?.isStopped || large?.isStopped);
-
-/** @param {Row} row */
-const worstRatio = (row) => Math.max(ratio(row, 'cpu'), ratio(row, 'megabytes'));
 
 /** @param {Row} row */
 function remarkOn(row) {

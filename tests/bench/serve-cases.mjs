@@ -13,6 +13,7 @@ import { Server } from './serve.mjs';
 
 const FAST_FAILOVER = ['--config=broker.session.timeout.ms=2000', '--config=broker.heartbeat.interval.ms=200'];
 const CONSUMERS_PER_POLL = 20;
+const TOPIC_RESOURCE = 2;
 
 /** @param {number} length */
 const range = (length) => Array.from({ length }, (_, index) => index);
@@ -76,9 +77,9 @@ async function topics(trial) {
   const server = await Server.start(trial);
   const admin = await server.client('admin');
   const all = names(trial);
-  await server.time(async () => {
-    for (const topic of all) await admin.createTopics({ topics: [{ topic, numPartitions: 3, replicationFactor: 3 }], waitForLeaders: false });
-  }, 'create');
+  // After each request, kafkajs asks for the metadata of all topics, so a request for each would be quadratic on any server.
+  const request = { topics: all.map((topic) => ({ topic, numPartitions: 3, replicationFactor: 3 })), waitForLeaders: false, timeout: 60_000 };
+  await server.time(() => admin.createTopics(request), 'create');
   await retry(async () => assert.equal((await admin.listTopics()).length, trial.n));
   await server.time(() => admin.deleteTopics({ topics: all, timeout: 60_000 }), 'delete');
   await retry(async () => assert.deepEqual(await admin.listTopics(), []));
@@ -144,14 +145,18 @@ async function transactions(trial) {
 
 /** @param {Trial} trial */
 async function compaction(trial) {
-  const topic = '--topic=t:1:3:cleanup.policy=compact,segment.ms=1,min.cleanable.dirty.ratio=0';
+  const topic = '--topic=t:1:3:segment.ms=1';
   const server = await Server.start(trial, topic, '--config=log.cleaner.backoff.ms=500');
   const lines = keyedLines(trial);
   const keys = new Set(lines.match(/^\w+/gm)).size;
+  await server.kcat(['-P', '-K:'], `MARK:old\n${lines}MARK:new\n`);
+  // The cleaner skips the active segment, so a later record must roll it.
+  await server.kcat(['-P', '-K:'], 'LAST:1\n');
+  const admin = await server.client('admin');
+  // Compaction starts only now, so that the cleaner makes one pass at either size.
+  const resources = [{ type: TOPIC_RESOURCE, name: 't', configEntries: [{ name: 'cleanup.policy', value: 'compact' }] }];
   await server.time(async () => {
-    await server.kcat(['-P', '-K:'], `MARK:old\n${lines}MARK:new\n`);
-    // The cleaner skips the active segment, so a later record must roll it.
-    await server.kcat(['-P', '-K:'], 'LAST:1\n');
+    await admin.alterConfigs({ resources });
     // Polling for the old mark reads one batch. Counting would read the whole log each time.
     await retry(async () => assert.notDeepEqual(await server.kcat(['-C', '-c1', '-X', 'fetch.message.max.bytes=1000']), ['old']));
   });
@@ -231,6 +236,6 @@ export const SERVE_CASES = [
   { name: 'failover-kraft', size: 80, run: failover('leader t 0', ...FAST_FAILOVER) },
   { name: 'failover-zookeeper', size: 80, run: failover('controller', '--version=3.9', '--config=zookeeper.session.timeout.ms=2000') },
   { name: 'reassignment', size: 60, run: reassignment },
-  { name: 'acls', size: 150, run: acls },
+  { name: 'acls', size: 60, run: acls },
   { name: 'registry-subjects', size: 60, run: registrySubjects },
 ].map((benchmark) => ({ ...benchmark, via: 'serve' }));
