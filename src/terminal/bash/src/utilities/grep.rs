@@ -290,7 +290,8 @@ impl Filter for Grep {
         self.patterns = patterns.map_err(|message| Failure::new(2, message))?;
         self.candidates = (0..texts.len()).collect();
         self.literals = (texts.len() >= MIN_INDEXED)
-            .then(|| Literals::new(&texts, self.syntax() == Some('F'), self.ignores_case()));
+            .then(|| Literals::new(&texts, self.syntax() == Some('F'), self.ignores_case()))
+            .flatten();
         Ok(())
     }
 
