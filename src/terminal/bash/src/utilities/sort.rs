@@ -37,10 +37,15 @@ struct Key {
 
 /// A line with the text of each key, which is found once and not in every comparison.
 struct KeyedLine<'a> {
-    /// The start of a first key without options, or zero. It decides most comparisons without a cache miss.
+    /// The start of a first key without options, or zero.
     prefix: u128,
     text: &'a [u8],
     keys: Vec<&'a [u8]>,
+}
+
+/// The first bytes as a number. Unequal ones are in the order of their texts, so most comparisons need not read those.
+pub(super) fn prefix_of(text: &[u8]) -> u128 {
+    u128::from_be_bytes(std::array::from_fn(|index| text.get(index).copied().unwrap_or(0)))
 }
 
 impl Key {
@@ -260,8 +265,7 @@ impl Sort {
     fn keyed<'a>(&self, text: &'a [u8]) -> KeyedLine<'a> {
         let keys: Vec<_> = self.keys.iter().map(|key| self.part(text, key)).collect();
         let plain = if self.keys[0].modifiers.is_empty() { keys[0] } else { &[] };
-        let prefix = u128::from_be_bytes(std::array::from_fn(|index| plain.get(index).copied().unwrap_or(0)));
-        KeyedLine { prefix, text, keys }
+        KeyedLine { prefix: prefix_of(plain), text, keys }
     }
 
     fn compare_by(mut x: &[u8], mut y: &[u8], key: &Key) -> Ordering {

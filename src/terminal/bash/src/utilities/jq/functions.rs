@@ -10,6 +10,7 @@ use super::{
     shared::{Array, Text},
     tree::Filter,
 };
+use crate::utilities::sort::prefix_of;
 use std::cmp::Ordering;
 
 /// Functions that evaluate their own arguments or control their own output, with their arities.
@@ -360,11 +361,12 @@ fn by_key<'p>(
     for value in values.iter() {
         let key = run.eval_all(key, bindings, value)?;
         run.budget.charge(key.iter().map(Json::size).sum())?;
-        // The copy of the key's start decides most comparisons, with one cache miss less.
-        keyed.push((key.first().cloned().unwrap_or(Json::Null), key, value.clone()));
+        let prefix = if let Some(Json::Text(text)) = key.first() { Some(prefix_of(text.as_bytes())) } else { None };
+        keyed.push((prefix, key, value.clone()));
     }
-    keyed.sort_by(|a, b| {
-        a.0.compare_with(&b.0, Ordering::Equal).then_with(|| compare_lists(&a.1, &b.1, Ordering::Equal))
+    keyed.sort_by(|(a_prefix, a, _), (b_prefix, b, _)| match (a_prefix, b_prefix) {
+        (Some(a), Some(b)) if a != b => a.cmp(b),
+        _ => compare_lists(a, b, Ordering::Equal),
     });
     let mut groups: Vec<(Vec<Json>, Vec<Json>)> = Vec::new();
     for (_, key, value) in keyed {

@@ -140,7 +140,7 @@ impl Json {
     }
 
     /// `nans` is the order of two NaNs. In jq it is `Less`, but a sort needs `Equal`, or it may panic.
-    pub(super) fn compare_with(&self, other: &Json, nans: Ordering) -> Ordering {
+    fn compare_with(&self, other: &Json, nans: Ordering) -> Ordering {
         match (self, other) {
             (Json::Number(a), Json::Number(b)) if a.is_nan() && b.is_nan() => nans,
             (Json::Number(a), Json::Number(b)) => a.partial_cmp(b).unwrap_or_else(|| b.is_nan().cmp(&a.is_nan())),
