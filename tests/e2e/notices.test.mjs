@@ -53,7 +53,7 @@ test('the npm package has the licence and the notices', ONLY_WHOLE, async (t) =>
   for (const name of ['LICENSE', 'NOTICE']) assert.deepEqual(await readFile(join(DIST, name)), await readFile(new URL(name, ROOT)));
   const cwd = await mkdtemp(join(tmpdir(), 'ottla-package-'));
   t.after(() => rm(cwd, { recursive: true }));
-  for (const path of ['package.json', '.gitignore', 'LICENSE', 'NOTICE', 'npm']) await cp(new URL(path, ROOT), join(cwd, path), { recursive: true });
+  for (const path of ['package.json', '.gitignore', 'LICENSE', 'NOTICE', 'packages/npm']) await cp(new URL(path, ROOT), join(cwd, path), { recursive: true });
   const { stdout } = await promisify(execFile)('npm', ['pack', '--dry-run', '--json'], { cwd, env: { ...process.env, OTTLA_SITE: DIST } });
   for (const path of ['LICENSE', 'NOTICE', 'dist/LICENSE', 'dist/NOTICE', 'dist/legal/notices.html', 'dist/legal/rust.html']) assert.ok(stdout.includes(`"${path}"`), path);
 });
