@@ -143,6 +143,7 @@ test('a window drops a record that is typed in the puzzle\'s terminal', ONLY_WHO
   await enter(page, 'Type in the terminal');
   await page.locator('.terminal.is-current .terminal-input:focus').waitFor();
   for (const line of ['downtown:10', 'downtown:9']) await type(page, 2, line);
+  await skipMoments(page);
   await isSolved(page);
   assert.deepEqual(errors, []);
 });
@@ -207,7 +208,7 @@ test('a consumer that asks to join is not idle yet', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: '#/lesson/groups', ...LAPTOP });
   await learn(page, { until: 'Add a fourth consumer' });
   const hasMoments = new Error('the moments have begun');
-  await assert.rejects(learn(page, { between: ({ offer }) => offer === 'moment' && Promise.reject(hasMoments) }), hasMoments);
+  await assert.rejects(learn(page, { between: ({ offer }) => offer === 'skip' && Promise.reject(hasMoments) }), hasMoments);
   await showMoment(page, 1);
   assert.match(await page.locator('.stage [data-place~="actor:packer-d"]').innerText(), /joining/);
 });
