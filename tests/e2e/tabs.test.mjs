@@ -57,6 +57,28 @@ test('a second tab that deletes another lab does not stop the first from saving'
   await stores(profile, ['sandbox note-1']);
 });
 
+test('Settings never lists a lab that another tab has deleted', ONLY_WHOLE, async (t) => {
+  const profile = await openProfile(t);
+  const first = await profile.newTab('#/lesson/first-records');
+  await saved(first);
+  await visit(first, '#/sandbox');
+  await saved(first);
+  await (await labRows(first)).filter({ hasText: 'first topic' }).waitFor();
+  await closeDialog(first);
+  const deleted = (await labRows(await profile.newTab('#/sandbox'))).filter({ hasText: 'first topic' });
+  await deleteRow(deleted);
+  await deleted.waitFor({ state: 'detached' });
+
+  const watch = await first.evaluateHandle(() => {
+    const seen = new Set();
+    const look = () => document.querySelectorAll('.kept-labs b').forEach((name) => seen.add(name.textContent));
+    new MutationObserver(look).observe(document.body, { childList: true, subtree: true });
+    return seen;
+  });
+  await (await labRows(first)).filter({ hasText: 'running' }).waitFor();
+  assert.deepEqual(await watch.evaluate((seen) => [...seen]), ['Sandbox']);
+});
+
 test('two lessons are saved at once, and a second tab with one of them keeps its code', async (t) => {
   const profile = await openProfile(t);
   const other = await profile.newTab('#/lesson/first-records');
@@ -156,6 +178,20 @@ test('in a full storage, neither a second new cluster nor its reset deletes the 
   await profile.restoreQuota();
   await claims(page, 'saved');
   await stores(profile, ['archived sandbox note-1']);
+});
+
+test('in a full storage, a tab with a new cluster gets the lock, and both labs are kept', ONLY_WHOLE, async (t) => {
+  const { profile, page } = await withSandbox(t);
+  const other = await profile.newTab('#/sandbox');
+  await newCluster(other);
+  await profile.fill();
+  await resetLab(other);
+  await page.close();
+  assert.deepEqual(await writeNote(other, 'note-2'), ['note-2']);
+  await claims(other, 'full');
+  await profile.restoreQuota();
+  await claims(other, 'saved');
+  await stores(profile, ['archived sandbox note-1', 'sandbox note-2']);
 });
 
 test('a downloaded lab has no deleted file', async (t) => {

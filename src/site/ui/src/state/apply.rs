@@ -130,8 +130,16 @@ impl State {
         // Restore the URL when a manual page closes, so that the same link can open it again.
         let was_manual = self.dialog == Some(Dialog::Tool);
         (self.dialog, self.run_contents) = (dialog, Shared::default());
+        if dialog == Some(Dialog::Settings) {
+            self.forget_labs();
+        }
         let address = was_manual.then(|| Effect::SetFragment(Route::hash(self.lesson.as_deref())));
         address.into_iter().chain(self.list_download()).collect()
+    }
+
+    /// Empties the list of saved labs before it is shown again. Other tabs may have deleted some, and new labs may have their keys.
+    fn forget_labs(&mut self) {
+        self.labs = Shared::default();
     }
 
     /// Asks what the download of the open dialog contains.
@@ -238,6 +246,7 @@ impl State {
         } else {
             // The cluster pane explains the crash, so no notice is needed.
             self.engine = Engine::Stopped;
+            self.forget_labs();
             self.shared_run.abandon_shared_run();
             self.notices.dismiss_kind(&page_notice);
             self.layout.current = Pane::Cluster;
