@@ -140,7 +140,7 @@ class Sequence {
   async write(tab, kind, write) {
     const mark = `${kind}-${this.steps.length}`;
     this.note(mark);
-    const before = this.model.labOf(tab)?.marks ?? [];
+    const before = [...this.model.marksOf(tab)];
     const shown = await write(tab.page, mark);
     tab.typed.push(mark);
     assert.deepEqual([...ofKind(kind, before), mark].filter((other) => !shown.includes(other)), [], 'The tab lacks saved work');
@@ -180,7 +180,7 @@ class Sequence {
 
   async newCluster(tab) {
     await newCluster(tab.page);
-    tab.typed = [];
+    this.model.restart(tab);
   }
 
   async useThisTab(tab) {

@@ -8,6 +8,7 @@ import assert from 'node:assert/strict';
  * @property {import('playwright-core').Page | null} page `null` while it is closed.
  * @property {string | null} lab The lab that it shows. `null` if it is closed or shows a shared or replayed run.
  * @property {string[]} typed The marks that it has added to that lab or to its copy.
+ * @property {boolean} hasRestarted Whether it has had a reset or a new cluster since it opened that lab.
  */
 
 const hasAll = (lab, marks) => marks.every((mark) => lab.marks.includes(mark));
@@ -15,7 +16,7 @@ const describe = ({ number, lab, isArchived, marks }) => `${isArchived ? 'archiv
 
 export class Model {
   /** @type {Tab[]} */
-  tabs = ['A', 'B', 'C'].map((name) => ({ name, page: null, lab: null, typed: [] }));
+  tabs = ['A', 'B', 'C'].map((name) => ({ name, page: null, lab: null, typed: [], hasRestarted: false }));
   /** @type {StoredLab[]} The storage after the last step, without what the user has removed since. */
   labs = [];
   /** @type {Map<string, Tab>} The tab that has each lab's lock. After a release, any waiting tab may get it. */
@@ -43,10 +44,15 @@ export class Model {
     return labs.find((stored) => stored.lab === tab.lab && stored.isArchived && stored.marks.includes(tab.typed[0]));
   }
 
+  /** The marks that a tab must show. In a full storage, a lab that it has restarted cannot replace the stored one. */
+  marksOf(tab) {
+    return this.isFull && tab.hasRestarted ? tab.typed : this.labOf(tab)?.marks ?? [];
+  }
+
   /** The tab shows another lab, or none. What it could not save is given up. */
   move(tab, lab) {
     if (this.isHolder(tab)) this.holders.delete(tab.lab);
-    Object.assign(tab, { lab, typed: [] });
+    Object.assign(tab, { lab, typed: [], hasRestarted: false });
   }
 
   /** The tab takes its lab's lock. The previous holder keeps only what it could not save yet. */
@@ -68,7 +74,12 @@ export class Model {
   reset(tab) {
     const stored = this.labOf(tab);
     if (stored) stored.marks = stored.marks.filter((mark) => mark.startsWith('code-') && (!this.isFull || !stored.isArchived));
-    tab.typed = [];
+    this.restart(tab);
+  }
+
+  /** The tab starts its lab again, without the notes. */
+  restart(tab) {
+    Object.assign(tab, { typed: [], hasRestarted: true });
   }
 
   /**
