@@ -21,7 +21,8 @@ jobs:
         include:
           - stages: fmt tidy clippy javascript scripts
           - stages: rust lessons simulation clients examples applications-python
-          - stages: e2e e2e-python
+          - stages: e2e
+          - stages: e2e-release
           - stages: wasm
     uses: ./.github/workflows/stages.yml
     with:

@@ -57,7 +57,7 @@ test('a row has the best result and opens a variant that can be solved, without 
   assert.deepEqual(errors, []);
 });
 
-test('the header, the progress page and search lead to the list', async (t) => {
+test('the header, the progress page and search lead to the list', ONLY_WHOLE, async (t) => {
   const { page, errors, url } = await openWith(t, { path: 'progress.html' });
   await page.getByRole('link', { name: 'All challenges' }).click();
   await hasScore(page, 3);

@@ -147,7 +147,7 @@ test('a shared challenge keeps its variant and has its own progress', ONLY_WHOLE
   assert.deepEqual(errors, []);
 });
 
-test('a file is saved without a command, survives a reload, and nano opens a tab', async (t) => {
+test('a file is saved without a command, survives a reload, and nano opens a tab', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: `#/lesson/${BUILD}/2` });
   await paste(page, 'acks=all');
   await page.getByText('Saved automatically').waitFor();

@@ -3,12 +3,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { button, consoleOf, shows } from './console.mjs';
 import { viewMenu } from './controls.mjs';
-import { open, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, open, useSite, violations } from './site.mjs';
 import { type } from './terminal.mjs';
 
 useSite();
 
-test('the alert of a concealed incident leads to the log, which can be filtered and follows', async (t) => {
+test('the alert of a concealed incident leads to the log, which can be filtered and follows', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/on-call-4' });
   await viewMenu(page, 'Console');
   await shows(page, 'Broker 2 is not responding');

@@ -189,7 +189,7 @@ test('other origins and host names are refused, and commands see only the simula
   assert.match(await run(`cat ${fileURLToPath(import.meta.url)}`), /No such file or directory/);
 });
 
-test('a pointer in the terminal opens the manual, although the binary has no site', async (t) => {
+test('a pointer in the terminal opens the manual, although the binary has no site', ONLY_WHOLE, async (t) => {
   const page = await openConsole(t);
   await page.locator('.terminal summary').click();
   await page.locator('.terminal input').fill('coproc a');

@@ -193,7 +193,7 @@ test('with a keyboard, the first lesson needs Enter for each task, and few other
   await page.getByText('Lesson complete').waitFor();
 });
 
-test('after Run, typed text goes to the terminal, and each terminal has its own history', async (t) => {
+test('after Run, typed text goes to the terminal, and each terminal has its own history', ONLY_WHOLE, async (t) => {
   const { page } = await lesson(t, 'first-records', 'laptop');
   await dockButton(page, /^Run in terminal 1/).click();
   await sees(page, 1, 'Created topic greetings.');
@@ -217,7 +217,7 @@ test('a quoted column heading marks its cells too', ONLY_WHOLE, async (t) => {
   assert.deepEqual(cells.map((cell) => /^console-consumer-[\w-]+$/.test(cell)), [true, true, true]);
 });
 
-test('the ISR names its brokers, and says when it is below the minimum', async (t) => {
+test('the ISR names its brokers, and says when it is below the minimum', ONLY_WHOLE, async (t) => {
   const { page } = await lesson(t, 'min-isr', 'laptop');
   const label = () => page.locator('.isr-label').allInnerTexts();
   await learn(page, { until: 'Repeat the failure' });
@@ -226,7 +226,7 @@ test('the ISR names its brokers, and says when it is below the minimum', async (
   await settles(page, label, ['ISR: broker 1 · below min.insync.replicas=2']);
 });
 
-test('a command card offers the spelling before Kafka 4.2, and Run uses the current one', async (t) => {
+test('a command card offers the spelling before Kafka 4.2, and Run uses the current one', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/batching', ...SIZES.laptop });
   await page.locator('.dock').getByText('Before Kafka 4.2').click();
   assert.match(await page.locator('.dock .command-older').innerText(), /--producer-props bootstrap\.servers=localhost:9092 linger\.ms=0/);
@@ -237,7 +237,7 @@ test('a command card offers the spelling before Kafka 4.2, and Run uses the curr
   assert.deepEqual(errors, []);
 });
 
-test('a corrected command that is typed undoes the refused one, and an inspection does not', async (t) => {
+test('a corrected command that is typed undoes the refused one, and an inspection does not', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { viewport: { width: 1366, height: 650 } });
   const topics = (options) => type(page, 1, `kafka-topics.sh --bootstrap-server localhost:9092 ${options}`);
   await topics('--create --topic greetings --partitions 2 --replication-factor 3');

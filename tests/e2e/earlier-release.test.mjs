@@ -155,14 +155,14 @@ test('an edited challenge starts its new version in the same variant, with its h
   assert.deepEqual(errors, []);
 });
 
-test('the link shows its lesson and the record that only the leader has', async (t) => {
+test('the link shows its lesson and the record that only the leader has', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: (await sample('link.txt')).trim() });
   await page.locator('.arrival').waitFor();
   await topic(page, 'tips').getByRole('button', { name: 'two euros' }).first().waitFor();
   assert.deepEqual(errors, []);
 });
 
-test('after a recovery from the disks, Connect and the registry restart with their state', async (t) => {
+test('after a recovery from the disks, Connect and the registry restart with their state', ONLY_WHOLE, async (t) => {
   const { page, errors, url } = await restored(t);
   await storedValue(page, 'resume:sandbox', (await storedValue(page, 'resume:sandbox')).replace(/"history_hash":\d+/, '"history_hash":1'));
   await page.goto(`${url}#/sandbox`);

@@ -42,7 +42,7 @@ test('on a phone, each exercise shows its code, its failure and its fix', async 
   assert.deepEqual(errors, []);
 });
 
-test('the lesson picker leads to the chapter and its Maven project', async (t) => {
+test('the lesson picker leads to the chapter and its Maven project', ONLY_WHOLE, async (t) => {
   const { page } = await open(t);
   await page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('button').click();
   await page.getByRole('dialog').getByRole('link', { name: pages[0].title }).click();

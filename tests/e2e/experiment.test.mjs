@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { EXPERIMENTS, choose, hasResult, measures, openExperiment } from './experiment.mjs';
 import { learn } from './learner.mjs';
 import { inspectScreen } from './sight.mjs';
-import { ONLY_WHOLE, WHOLE, open, settles, shot, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, open, settles, shot, useSite, violations } from './site.mjs';
 
 useSite();
 
@@ -90,7 +90,7 @@ test('a failed download can be retried', ONLY_WHOLE, async (t) => {
   assert.equal((await measures(page)).consumed, '2');
 });
 
-test('a lesson ends with its experiment, whose goal does not block Finish', async (t) => {
+test('a lesson ends with its experiment, whose goal does not block Finish', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/offsets', viewport: { width: 1366, height: 650 } });
   await learn(page, { until: 'Try other values' });
   assert.equal(await page.locator('.stepper-button').innerText(), 'Step 5 of 5');
@@ -115,7 +115,7 @@ test('a lesson ends with its experiment, whose goal does not block Finish', asyn
   assert.deepEqual(errors, []);
 });
 
-test('the front page links its five ideas to experiments, and <ottla-lab> embeds one', async (t) => {
+test('the front page links its five ideas to experiments, and <ottla-lab> embeds one', ONLY_WHOLE, async (t) => {
   const { page, errors, url } = await open(t, { path: '', ready: false, reducedMotion: 'reduce' });
   const links = await page.getByRole('link', { name: /^Try the experiment/ }).evaluateAll((all) => all.map((link) => link.href));
   const ids = links.map((link) => /experiment\/(.+)\.html$/.exec(link)[1]);
@@ -155,8 +155,8 @@ test('the headings of a figure with 33 columns do not overlap', ONLY_WHOLE, asyn
   }
 });
 
-for (const id of WHOLE ? EXPERIMENTS : ['rebalance']) {
-  test(`${id} fits each screen at the ends of its sliders`, async (t) => {
+for (const id of EXPERIMENTS) {
+  test(`${id} fits each screen at the ends of its sliders`, ONLY_WHOLE, async (t) => {
     const { page, errors } = await openExperiment(t, id);
     for (const [name, { viewport, colorScheme = 'light' }] of Object.entries(SIZES)) {
       await page.setViewportSize(viewport);

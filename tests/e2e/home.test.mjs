@@ -86,7 +86,7 @@ test('in a browser that cannot run the lab, the address of a lesson leads to its
   await page.waitForURL(`${url}lesson/isr.html`);
 });
 
-test('the lesson on use cases links to the examples', async (t) => {
+test('the lesson on use cases links to the examples', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: 'lesson/streams-of-life.html', ready: false, viewport: NARROW });
   await page.getByRole('link', { name: 'the examples' }).click();
   await page.getByRole('cell', { name: 'flink', exact: true }).waitFor();

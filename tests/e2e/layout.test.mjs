@@ -54,7 +54,7 @@ test('arrows follow a side panel and a hidden pane, and X-ray buttons survive a 
   assert.deepEqual(errors, []);
 });
 
-test('the buttons that open a file look like the other buttons', async (t) => {
+test('the buttons that open a file look like the other buttons', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: '#/sandbox' });
   await mainMenu(page, 'Settings');
   const pickers = page.getByRole('dialog').locator('label.button:has(input[type=file])');

@@ -5,14 +5,14 @@ import { test } from 'node:test';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { faultSummary, mainMenu } from './controls.mjs';
 import { applied } from './engine.mjs';
-import { open, settles, shot, useSite } from './site.mjs';
+import { ONLY_WHOLE, open, settles, shot, useSite } from './site.mjs';
 import { SERVER, sees, type } from './terminal.mjs';
 
 useSite();
 
 const runs = JSON.parse(await readFile(new URL('../links/ten.json', import.meta.url), 'utf8'));
 
-test('ten runs open at their moments', async (t) => {
+test('ten runs open at their moments', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: `#/run/${runs[0].link}` });
   const stage = page.locator('.stage');
   for (const { name, link, says, sees } of runs) {

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { retry } from './retry.mjs';
 import { OTTLA } from './served-console.mjs';
-import { DIST, NARROW, launch, shot, violations } from './site.mjs';
+import { DIST, NARROW, ONLY_WHOLE, launch, shot, violations } from './site.mjs';
 
 const TOOLS = fileURLToPath(new URL('../../target/clients/java/bin/', import.meta.url));
 const LAPTOP = { width: 1366, height: 650 };
@@ -111,7 +111,7 @@ test('the diagram agrees with kafka-consumer-groups.sh after a lost acknowledgem
   assert.deepEqual(errors, []);
 });
 
-test('an input and an output are drawn together, with the group of the lag and what a consumer skipped', async (t) => {
+test('an input and an output are drawn together, with the group of the lag and what a consumer skipped', ONLY_WHOLE, async (t) => {
   const server = await serve(t, '0', '--topic', 'audit:3', '--topic', 'invoices:3', '--topic', 'orders:3');
   const { page, errors } = await openPage(t, server);
   const tool = (name, args) => start(t, `${TOOLS}kafka-console-${name}.sh`, ['--bootstrap-server', server.bootstrap_servers, ...args.split(' ')]);
@@ -142,7 +142,7 @@ test('an input and an output are drawn together, with the group of the lag and w
   assert.deepEqual(errors, []);
 });
 
-test('the page takes typed faults, and reconnects after a restart', async (t) => {
+test('the page takes typed faults, and reconnects after a restart', ONLY_WHOLE, async (t) => {
   const first = await serve(t, '0', '--topic', 'orders');
   const { page } = await openPage(t, first);
   first.child.stdin.write('kill 1\n');
@@ -164,7 +164,7 @@ test('the page takes typed faults, and reconnects after a restart', async (t) =>
   assert.equal(await event(page, 'You killed broker 1.').count(), 0);
 });
 
-test('an offline partition says so, and Why is offered only while it is offline', async (t) => {
+test('an offline partition says so, and Why is offered only while it is offline', ONLY_WHOLE, async (t) => {
   const server = await serve(t, '0', '--topic', 'orders:3:1');
   const { page } = await openPage(t, server);
   server.child.stdin.write('kill leader orders 0\n');

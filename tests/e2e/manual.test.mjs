@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { Search } from '../../www/search/search.js';
 import { serve } from './server.mjs';
-import { DIST, NARROW, built, open, useSite, violations } from './site.mjs';
+import { DIST, NARROW, ONLY_WHOLE, built, open, useSite, violations } from './site.mjs';
 import { idle, type } from './terminal.mjs';
 
 useSite({ prefix: '/some/path/' });
@@ -48,7 +48,7 @@ test('search finds a page by its title, by its file and by a word that the cours
   for (const query of ['pytest fixture', 'ottla serve']) assert.match(pages(query)[0], /^docs\//, query);
 });
 
-test('every page opens offline, and fits a phone', async (t) => {
+test('every page opens offline, and fits a phone', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: 'glossary.html', ready: false, viewport: NARROW, serviceWorkers: 'allow' });
   const site = await serve(DIST, { cleanUrls: true });
   t.after(() => site.close());

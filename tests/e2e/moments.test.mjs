@@ -73,7 +73,7 @@ test('moments play by themselves with the terminal, and typing does not wait for
   assert.deepEqual(errors, []);
 });
 
-test('each partition is tied to its member, except while it is revoked', async (t) => {
+test('each partition is tied to its member, except while it is revoked', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/rebalance', reducedMotion: 'reduce', ...LAPTOP });
   const ties = () => page.locator('.tie').evaluateAll((all) => all.map((tie) => tie.classList[1]).sort());
   await settles(page, ties, ['hue-0', 'hue-0', 'hue-1']);
@@ -128,7 +128,7 @@ test('the partitions of a topic share an offset axis in the sandbox', ONLY_WHOLE
   assert.equal(first, second);
 });
 
-test('a command has an outline, and a refusal shows its rule where it was decided', async (t) => {
+test('a command has an outline, and a refusal shows its rule where it was decided', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/security-tls', reducedMotion: 'reduce', ...LAPTOP });
   await learn(page, { until: 'Connect to a second listener' });
   await page.getByText('Show the command\'s outline').click();
@@ -140,7 +140,7 @@ test('a command has an outline, and a refusal shows its rule where it was decide
   assert.deepEqual([...await violations(page), ...errors], []);
 });
 
-test('a line of input that is typed in a consumer\'s terminal goes to the producer', async (t) => {
+test('a line of input that is typed in a consumer\'s terminal goes to the producer', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: '#/lesson/first-records', ...LAPTOP });
   await learn(page, { until: 'Produce one more record' });
   await type(page, 3, 'anyone home');

@@ -42,7 +42,7 @@ test('the next command and a reload both keep the text of a tab', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a command after nano waits for Ctrl-S, and closing the unchanged file cancels it', async (t) => {
+test('a command after nano waits for Ctrl-S, and closing the unchanged file cancels it', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox' });
   await nano(page, 'echo old > a.txt; vi a.txt && tr a-z A-Z < a.txt', 'a.txt');
   await editorOf(page).getByText('The commands after nano run when you save').waitFor();

@@ -112,7 +112,7 @@ test('a draft that could not be saved is replaced only after a confirmation', as
   assert.deepEqual([questions, await page.locator('#saved').textContent(), errors], [2, '', []]);
 });
 
-test('the editor completes blocks, measures and predicates', async (t) => {
+test('the editor completes blocks, measures and predicates', ONLY_WHOLE, async (t) => {
   const { page, errors } = await openEditor(t);
   const complete = async (typed, option) => {
     await page.keyboard.type(typed);
@@ -131,7 +131,7 @@ test('the editor completes blocks, measures and predicates', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a run of the sandbox becomes a lesson that passes Check', async (t) => {
+test('a run of the sandbox becomes a lesson that passes Check', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox', ...LAPTOP });
   await hasBrokers(page);
   for (const line of [`kafka-topics.sh ${SERVER} --create --topic tips`, 'kafka-topic.sh', `echo a | kafka-console-producer.sh ${SERVER} --topic tips`]) {
@@ -152,7 +152,7 @@ test('a run of the sandbox becomes a lesson that passes Check', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a dropped copy of a lesson of the course has its own lab, and that lesson downloads no parser', async (t) => {
+test('a dropped copy of a lesson of the course has its own lab, and that lesson downloads no parser', ONLY_WHOLE, async (t) => {
   const requests = [];
   const { page, errors } = await open(t, { prepare: (fresh) => fresh.on('request', (request) => requests.push(request.url())) });
   await learn(page, { until: (await source('lessons/first-records.md')).match(/^:::step (.*)/gm)[1].slice(8) });
@@ -168,7 +168,7 @@ test('a dropped copy of a lesson of the course has its own lab, and that lesson 
   assert.deepEqual(errors, []);
 });
 
-test('a link that cannot be opened says why, and the other labs still open', async (t) => {
+test('a link that cannot be opened says why, and the other labs still open', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '', ready: false });
   for (const [link, reason] of [
     [pack(TEMPLATE).slice(0, 300), 'This link is incomplete'],
@@ -204,7 +204,7 @@ test('markup in any text of a lesson stays text', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a mutated lesson is refused with its line, or opens without an error or an outside request', async (t) => {
+test('a mutated lesson is refused with its line, or opens without an error or an outside request', ONLY_WHOLE, async (t) => {
   const INSERTS = ['<img src=//example.org/a>', '![a](//example.org/a)', '{{', '%{', '[[', '`', '"', '*', '\n:::\n', '0', '99', '4294967295', ''];
   const ids = ['first-records', 'acks', 'challenge-basics', 'streams-windows', 'security-acls', 'challenge-operations', 'python-commit'];
   for (let seed = 1; seed <= (WHOLE ? 42 : 3); seed += 1) {
@@ -221,7 +221,7 @@ test('a mutated lesson is refused with its line, or opens without an error or an
   }
 });
 
-test('a challenge, and an experiment without steps, open from a link', async (t) => {
+test('a challenge, and an experiment without steps, open from a link', ONLY_WHOLE, async (t) => {
   const experiment = /^:::experiment\n[^]*?\n:::\n/m.exec(await source('lessons/acks.md'))[0];
   const header = '+++\ntitle = "Only this"\nminutes = 2\nlab = { brokers = 1, controllers = 1, seed = 1 }\n+++\n';
   const { page, errors } = await open(t, { path: `#/own/${pack(header + experiment)}`, ...LAPTOP });
@@ -253,7 +253,7 @@ test('a copy of a lesson with Python passes Check', ONLY_WHOLE, async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('an embedding page fetches a lesson file, also where the frame has no storage', async (t) => {
+test('an embedding page fetches a lesson file, also where the frame has no storage', ONLY_WHOLE, async (t) => {
   const html = `<!doctype html><link rel="icon" href="data:,"><script src="${site.url}lab.js"></script><ottla-lab src="my.md"></ottla-lab><ottla-lab src="no.md"></ottla-lab>`;
   const blog = createServer(({ url }, response) => response.writeHead(url === '/no.md' ? 404 : 200, { 'content-type': 'text/html' }).end(url === '/' ? html : TEMPLATE));
   await new Promise((done) => { blog.listen(0, '127.0.0.1', done); });
@@ -302,7 +302,7 @@ for (const [name, options] of looks(LOOKS, 'laptop')) {
   });
 }
 
-test('a class marks the results from before it was first opened', async (t) => {
+test('a class marks the results from before it was first opened', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: 'manual.html', ready: false });
   const save = (lessons) => page.evaluate((text) => localStorage.setItem('ottla-progress', text), JSON.stringify({ lessons }));
   const address = (title) => `${site.url}class.html#${pack(JSON.stringify({ title, lessons: ['offsets', 'keys', 'acks'] }))}`;

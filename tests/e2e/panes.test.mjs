@@ -20,7 +20,7 @@ const visibleShare = (element) => new Promise((resolve) => {
 });
 const isInSight = (locator) => retry(async () => assert.ok(await locator.evaluate(visibleShare) > 0.95, `${locator} is out of sight`));
 
-test('an error or a help text gets the height that it needs, and the next lesson gets new terminals', async (t) => {
+test('an error or a help text gets the height that it needs, and the next lesson gets new terminals', ONLY_WHOLE, async (t) => {
   const { page, errors, url } = await open(t, LAPTOP);
   const low = await terminalHeight(page);
   await type(page, 1, 'kafka-topics.sh --create --topic greetings');

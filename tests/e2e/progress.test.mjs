@@ -191,7 +191,7 @@ test('both pages continue the same lesson on the same path, whatever else was pl
   await shows(page, '.progress-results', /1 of 1 challenge solved[^]*Outside this path: 2 lessons completed · 1 challenge solved/);
 });
 
-test('opening a lesson changes where to continue only once the learner works in it', () => {
+test('opening a lesson changes where to continue only once the learner works in it', ONLY_WHOLE, () => {
   const course = ['keys', 'acks', 'lag'].map((id) => ({ id, kind: 'lesson', status: 'begun' }));
   let stored = { last: 'keys', lessons: { keys: { step: 2 } } };
   for (const [last, lesson, next] of [['acks', { step: 0, deeds: [] }, 'keys'], ['lag', {}, 'keys'], ['lag', { deeds: [0] }, 'lag'], ['lag', { deeds: [0] }, 'lag']]) {
@@ -200,7 +200,7 @@ test('opening a lesson changes where to continue only once the learner works in 
   }
 });
 
-test('the review names the record that a sentence points at', async (t) => {
+test('the review names the record that a sentence points at', ONLY_WHOLE, async (t) => {
   const missed = { [REVISIONS.compaction.questions[0]]: { wrong: 1 } };
   const { page } = await openWith(t, 'review.html', { lessons: { compaction: { missed } } });
   await shows(page, '.review-context', /record at offset 5 of partition salaries-0\s+A record with a key/);
@@ -274,7 +274,7 @@ test('the lab keeps a copy of progress that it cannot read', async (t) => {
   assert.equal(await page.evaluate(() => localStorage.getItem('ottla-progress-unreadable')), JSON.stringify(unreadable));
 });
 
-test('offline, a right answer removes a question from the review and a wrong one keeps it', async (t) => {
+test('offline, a right answer removes a question from the review and a wrong one keeps it', ONLY_WHOLE, async (t) => {
   const [first, batching, lag] = await Promise.all(['first-records', 'batching', 'lag'].map(firstPrediction));
   const [key] = REVISIONS['first-records'].questions;
   const answers = { [REVISIONS.lag.questions[0]]: lag.correct, 99: 0 };
@@ -311,7 +311,7 @@ test('a question that failed to load can be tried again, has shuffled answers, a
   assert.deepEqual(await saved(page), LEARNER);
 });
 
-test('the loading screen of a variant has the objective and no placeholder', async (t) => {
+test('the loading screen of a variant has the objective and no placeholder', ONLY_WHOLE, async (t) => {
   const prepare = (page) => page.addInitScript(() => { WebAssembly.validate = () => false; });
   const { page } = await open(t, { path: `#/lesson/${CHALLENGE}/7`, ready: false, prepare });
   await shows(page, '.skeleton-lesson', /^[^%]*no acknowledged payment is lost[^%]*$/);

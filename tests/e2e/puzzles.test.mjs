@@ -52,7 +52,7 @@ test('a crash by keyboard takes effect at the moment shown, and a miss is tried 
   assert.deepEqual(errors, []);
 });
 
-test('a miss that leaves a way keeps the goal in view, and the main button continues', async (t) => {
+test('a miss that leaves a way keeps the goal in view, and the main button continues', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/min-isr/puzzle', ...PHONE });
   await hasGoal(page);
   await choose(page, /^Checkout/, 'Send a record', 'tap');
@@ -71,7 +71,7 @@ test('a miss that leaves a way keeps the goal in view, and the main button conti
   assert.deepEqual(errors, []);
 });
 
-test('a reload returns to the moment that a puzzle holds', async (t) => {
+test('a reload returns to the moment that a puzzle holds', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/at-least-once/puzzle', ...LAPTOP });
   await enter(page, 'Start Billing');
   await showMoment(page, 3);
@@ -83,7 +83,7 @@ test('a reload returns to the moment that a puzzle holds', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a link opens a later step\'s puzzle, which is solved by touch', async (t) => {
+test('a link opens a later step\'s puzzle, which is solved by touch', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/acks/puzzle', ...PHONE });
   await hasGoal(page);
   await choose(page, 'Link between brokers 2 and 1', 'Cut link to broker 1', 'tap');
@@ -158,7 +158,7 @@ test('a site fails and returns with the commands for its nodes', ONLY_WHOLE, asy
   assert.deepEqual([...await violations(page), ...errors], []);
 });
 
-test('the sandbox follows a record, and shows a crashed broker', async (t) => {
+test('the sandbox follows a record, and shows a crashed broker', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox', ...LAPTOP });
   await page.locator('#dock-button').click();
   await page.locator('.stage .is-writer').click();

@@ -317,7 +317,7 @@ async function play(sequence, seed, length) {
   await sequence.finish();
 }
 
-const SEEDS = process.env.SEED ? [Number(process.env.SEED)] : Array.from({ length: OPENINGS.length * (WHOLE ? 2 : 1) }, (_, seed) => seed);
+const SEEDS = process.env.SEED ? [Number(process.env.SEED)] : Array.from({ length: WHOLE ? OPENINGS.length * 2 : 2 }, (_, seed) => seed);
 const STEPS = Number(process.env.STEPS ?? (WHOLE ? 50 : 6));
 
 for (const seed of SEEDS) {

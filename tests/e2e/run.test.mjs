@@ -103,7 +103,7 @@ test('a run that was left is there again after a reload, and opens', ONLY_WHOLE,
   assert.deepEqual(errors, []);
 });
 
-test('who leads next is said at a pause, and seen', async (t) => {
+test('who leads next is said at a pause, and seen', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox' });
   await hasBrokers(page);
   await type(page, 1, 'kafka-topics.sh --bootstrap-server localhost:9092 --create --topic tips --replica-assignment 1:2:3');

@@ -76,7 +76,7 @@ test('the producer of a rolling restart is drawn with its rejections', ONLY_WHOL
   assert.deepEqual(errors, []);
 });
 
-test('a producer with acks=0 counts the records that it sent', async (t) => {
+test('a producer with acks=0 counts the records that it sent', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox' });
   await run(page, `kafka-topics.sh ${SERVER} --create --topic tips --partitions 1`);
   await type(page, 1, `kafka-console-producer.sh ${SERVER} --topic tips --request-required-acks 0`);
@@ -85,7 +85,7 @@ test('a producer with acks=0 counts the records that it sent', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('a connection has an arrow, and is reachable only while the broker listens', async (t) => {
+test('a connection has an arrow, and is reachable only while the broker listens', ONLY_WHOLE, async (t) => {
   const { page, errors } = await play(t, 'docker-listeners');
   for (const [line, status, arrow] of [
     ['kcat -b localhost:9092 -L', /reachable/, 'is-reached'],
@@ -99,7 +99,7 @@ test('a connection has an arrow, and is reachable only while the broker listens'
   assert.deepEqual(errors, []);
 });
 
-test('a cluster that is down does not claim to have no topics', async (t) => {
+test('a cluster that is down does not claim to have no topics', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/cluster-id' });
   await shows(page, '.muted', /No broker is running/);
   assert.deepEqual(errors, []);

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { dockButton, stepMenu, viewMenu } from './controls.mjs';
 import { learn } from './learner.mjs';
 import { retry } from './retry.mjs';
-import { ONLY_WHOLE, looks, open, settles, shot, useSite, violations } from './site.mjs';
+import { ONLY_WHOLE, open, settles, shot, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, output, sees, topic, type } from './terminal.mjs';
 
 useSite();
@@ -121,8 +121,8 @@ test('commands are set apart, and a file can be copied after the lesson', ONLY_W
   assert.deepEqual(await violations(page), []);
 });
 
-for (const [, viewport] of looks({ laptop: LAPTOP, phone: PHONE }, 'phone')) {
-  test(`an option and its value stay on one line, at ${viewport.width} px`, async (t) => {
+for (const viewport of [LAPTOP, PHONE]) {
+  test(`an option and its value stay on one line, at ${viewport.width} px`, ONLY_WHOLE, async (t) => {
     const { page } = await open(t, { path: '#/lesson/fencing', viewport });
     await hasBrokers(page);
     const check = async (text) => {
@@ -152,7 +152,7 @@ for (const [, viewport] of looks({ laptop: LAPTOP, phone: PHONE }, 'phone')) {
   });
 }
 
-test('a group table has one line per row, and its header stays visible', async (t) => {
+test('a group table has one line per row, and its header stays visible', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/sandbox', viewport: LAPTOP });
   await hasBrokers(page);
   await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic orders --partitions 12; seq 5 | kafka-console-producer.sh ${SERVER} --topic orders; echo ready`);
@@ -173,7 +173,7 @@ test('a group table has one line per row, and its header stays visible', async (
   assert.deepEqual([await violations(page), errors], [[], []]);
 });
 
-test('a glossary term shows its definition on hover, focus and tap', async (t) => {
+test('a glossary term shows its definition on hover, focus and tap', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: '#/lesson/first-records', hasTouch: true });
   const term = page.locator('.term', { hasText: /^brokers?$/ }).first();
   const tooltip = page.getByRole('tooltip', { name: /^A Kafka server/ });
@@ -226,7 +226,7 @@ test('a lesson ends with a summary, references and the next lesson', ONLY_WHOLE,
   assert.deepEqual(errors, []);
 });
 
-test('a step draws the settings that it is about, and the error that they cause', async (t) => {
+test('a step draws the settings that it is about, and the error that they cause', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/record-too-large' });
   await dockButton(page, /^Run in terminal 1/).click();
   const card = page.locator('.stage .is-actor');

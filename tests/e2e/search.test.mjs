@@ -195,7 +195,7 @@ for (const path of ['', '#/sandbox', 'glossary.html', 'lesson/acks.html']) {
   });
 }
 
-test('a pasted error leads to its entry in the error index, and from there to a run that prints it', async (t) => {
+test('a pasted error leads to its entry in the error index, and from there to a run that prints it', ONLY_WHOLE, async (t) => {
   const { page, url } = await open(t, { path: '', ready: false, reducedMotion: 'reduce' });
   await page.getByRole('button', { name: /^Search/ }).click();
   await page.getByRole('combobox').fill("ERROR org.apache.kafka.common.errors.TopicExistsException: Topic 'a' already exists.");
@@ -206,7 +206,7 @@ test('a pasted error leads to its entry in the error index, and from there to a 
   await sees(page, 1, "TopicExistsException: Topic 'orders' already exists.");
 });
 
-test('in the lab, / is text in a terminal and the Search button opens search', async (t) => {
+test('in the lab, / is text in a terminal and the Search button opens search', ONLY_WHOLE, async (t) => {
   const { page } = await open(t, { path: '#/sandbox' });
   await type(page, 1, 'echo');
   await page.keyboard.type('/tmp');

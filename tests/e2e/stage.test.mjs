@@ -89,7 +89,7 @@ for (const [name, viewport] of looks(SIZES, 'phone')) {
   });
 }
 
-test('an on-call lesson shows its plot, but neither the fault nor a button that heals it', async (t) => {
+test('an on-call lesson shows its plot, but neither the fault nor a button that heals it', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/on-call-1' });
   await place(page, 'metric:UnderReplicatedPartitions').waitFor();
   await applied(page);

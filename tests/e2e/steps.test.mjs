@@ -58,7 +58,7 @@ test('a restarted step says what it removed, and gives the lab back with its pro
   assert.deepEqual(errors, []);
 });
 
-test('Show the solution fills in the answer and stops', async (t) => {
+test('Show the solution fills in the answer and stops', ONLY_WHOLE, async (t) => {
   const { page, errors } = await open(t, { path: '#/lesson/broker-dies' });
   const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
   await hasBrokers(page);

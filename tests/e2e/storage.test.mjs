@@ -5,7 +5,7 @@ import { describe, test } from 'node:test';
 import { mainMenu } from './controls.mjs';
 import { applied } from './engine.mjs';
 import { retry } from './retry.mjs';
-import { DIST, built, open, settles, shot, useSite } from './site.mjs';
+import { DIST, ONLY_WHOLE, built, open, settles, shot, useSite } from './site.mjs';
 import { restore, saved, savedToDisks } from './stored.mjs';
 import { SERVER, hasBrokers, inputOf, reopen, sees, topic, type } from './terminal.mjs';
 
@@ -130,7 +130,7 @@ describe('a storage that fails', { concurrency: true }, () => {
     await topic(page, 'meanwhile').waitFor();
   });
 
-  test('a connection that is cut for a while costs nothing, one that stays cut is told', async (t) => {
+  test('a connection that is cut for a while costs nothing, one that stays cut is told', ONLY_WHOLE, async (t) => {
     const { page, url, cut } = await openFailing(t);
     await cut(true);
     await type(page, 1, `kafka-topics.sh ${SERVER} --create --topic meanwhile --replication-factor 3`);

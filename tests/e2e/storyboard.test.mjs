@@ -10,7 +10,7 @@ import { record, writePage } from './storyboard.mjs';
 
 useSite();
 
-const SAMPLE = ['acks', PAGES];
+const SAMPLE = ['acks'];
 const { STORYBOARD = '', STORYBOARD_SIZE = 'laptop' } = process.env;
 const SIZES = {
   laptop: { viewport: { width: 1366, height: 650 } },

@@ -83,7 +83,7 @@ test('a fix is offered with its cost, compared, copied and undone', ONLY_WHOLE, 
   assert.deepEqual(errors, []);
 });
 
-test('a run opens in the sandbox at its failure, with moments', async (t) => {
+test('a run opens in the sandbox at its failure, with moments', ONLY_WHOLE, async (t) => {
   const { page, errors, url } = await openSystem(t, SMALL);
   await cell(page, 'crash', 'lost').waitFor({ timeout: TABLE_MS });
   await row(page, 'crash').getByRole('button').click();
@@ -96,7 +96,7 @@ test('a run opens in the sandbox at its failure, with moments', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('settings that cannot run, and rows that cannot, say why', async (t) => {
+test('settings that cannot run, and rows that cannot, say why', ONLY_WHOLE, async (t) => {
   const { page, errors } = await openSystem(t, `${SMALL}&producer.acks=0&topic.replicas=1&consumer.sesion.timeout.ms=1`);
   await page.getByText('Did you mean session.timeout.ms?').waitFor();
   await page.getByRole('button', { name: 'Use the default' }).click();
@@ -114,7 +114,7 @@ test('settings that cannot run, and rows that cannot, say why', async (t) => {
   assert.deepEqual(errors, []);
 });
 
-test('correcting an assumed value starts no comparison, and a further change does', async (t) => {
+test('correcting an assumed value starts no comparison, and a further change does', ONLY_WHOLE, async (t) => {
   const { page } = await openSystem(t, SMALL);
   await page.getByRole('button', { name: 'Paste settings' }).click();
   await page.locator('#pasted').fill('acks=1');
@@ -130,7 +130,7 @@ test('correcting an assumed value starts no comparison, and a further change doe
   await settles(page, () => hash(page).split('&').slice(-2), ['topic.replicas=1', 'was.topic.replicas=2']);
 });
 
-test('the front page offers it, and <ottla-lab> embeds it', async (t) => {
+test('the front page offers it, and <ottla-lab> embeds it', ONLY_WHOLE, async (t) => {
   const { page, errors, url } = await open(t, { path: '', ready: false });
   assert.equal(await page.getByRole('link', { name: 'Test your settings' }).first().getAttribute('href'), './system.html');
   await page.route(`${url}host.html`, (route) => route.fulfill({

@@ -112,8 +112,8 @@ const later = () => {
   return { cluster: { view } };
 };
 
-for (const [name, options] of looks(LOOKS, 'phone')) {
-  test(`at a pause one says what will happen, and sees it, ${name}`, async (t) => {
+for (const [name, options] of Object.entries(LOOKS)) {
+  test(`at a pause one says what will happen, and sees it, ${name}`, ONLY_WHOLE, async (t) => {
     const { page, errors, sent } = await start(t, options);
     const says = (message) => page.evaluate((message) => window.engineSays(message), message);
     const asks = page.getByRole('button', { name: 'What will happen?' });
@@ -173,7 +173,7 @@ test('the line is dragged, and a mark is gone to by a click', ONLY_WHOLE, async 
   assert.ok(visits(sent).every((at, nth, all) => nth === 0 || at <= all[nth - 1]), `${visits(sent)}`);
 });
 
-test('all of it by keyboard', async (t) => {
+test('all of it by keyboard', ONLY_WHOLE, async (t) => {
   const { page, sent, slider, past } = await start(t);
   const spoken = (wanted) => settles(page, async () => wanted.test(await slider.getAttribute('aria-valuetext')), true);
   await slider.focus();
@@ -204,7 +204,7 @@ test('all of it by keyboard', async (t) => {
   await retry(() => assert.ok(sent.some((message) => message.input?.apply?.type?.text === 'fault pause 1')));
 });
 
-test('letters of the page open the timeline; Escape closes it', async (t) => {
+test('letters of the page open the timeline; Escape closes it', ONLY_WHOLE, async (t) => {
   const { page } = await start(t);
   const runs = page.getByRole('region', { name: 'History and runs' });
   await page.locator('.stage').focus();

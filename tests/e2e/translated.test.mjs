@@ -37,7 +37,7 @@ async function win(t, id, style) {
 }
 
 test('lessons are won', { concurrency: 2 }, (t) => Promise.all([
-  ...BASICS.map((id, index) => t.test(id, index === 0 ? {} : ONLY_WHOLE, (t) => win(t, id, 'chrome'))),
+  ...BASICS.map((id) => t.test(id, ONLY_WHOLE, (t) => win(t, id, 'chrome'))),
   t.test('python-commit', ONLY_PYTHON, (t) => win(t, 'python-commit', 'chrome')),
   ...['acks', 'connect-errors', 'streams-windows'].map((id) => t.test(`${id}, as in Firefox`, ONLY_WHOLE, (t) => win(t, id, 'firefox'))),
 ]));

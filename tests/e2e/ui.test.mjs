@@ -5,7 +5,7 @@ import { dockButton, faultSummary, faultsMenu, mainMenu, newClusterForm, nodeFau
 import { applied } from './engine.mjs';
 import { busy, busyView, crowdedView, fakeEngine, opened, toPrediction } from './fake.mjs';
 import { retry } from './retry.mjs';
-import { NARROW, open, settles, shot, useSite, violations } from './site.mjs';
+import { NARROW, ONLY_WHOLE, open, settles, shot, useSite, violations } from './site.mjs';
 import { hasBrokers, inputOf, topic } from './terminal.mjs';
 
 useSite();
@@ -112,7 +112,7 @@ test('pasted lines are sent one by one', async (t) => {
   for (const line of ['cat <<E', 'hello', 'E']) await told(page, sent, type(0, line));
 });
 
-test('of ten thousand lines the last ones stay', async (t) => {
+test('of ten thousand lines the last ones stay', ONLY_WHOLE, async (t) => {
   const { page } = await start(t);
   const rows = await page.evaluate(async () => {
     const frame = () => new Promise(requestAnimationFrame);
@@ -129,7 +129,7 @@ test('of ten thousand lines the last ones stay', async (t) => {
   await page.getByText('line 9999', { exact: true }).waitFor();
 });
 
-test('rows out of sight rest, and are fresh once they are seen', async (t) => {
+test('rows out of sight rest, and are fresh once they are seen', ONLY_WHOLE, async (t) => {
   const view = crowdedView(60);
   const { page } = await start(t, { messages: [opened, { cluster: { view } }], everything: true });
   const rows = page.getByRole('article', { name: 'broker 1' }).locator('.log-row-offsets');
@@ -144,7 +144,7 @@ test('rows out of sight rest, and are fresh once they are seen', async (t) => {
   await settles(page, () => rows.last().textContent(), 'HW 7 LEO 7');
 });
 
-test('faults are menus of buttons', async (t) => {
+test('faults are menus of buttons', ONLY_WHOLE, async (t) => {
   const { page, sent } = await start(t);
   const menu = await nodeFaults(page, 'broker 1');
   await settles(page, () => menu.getByRole('button', { name: 'Start', exact: true }).isDisabled(), true);
@@ -190,7 +190,7 @@ test('what is broken stands in words, and the button that broke it mends it', as
   await told(page, sent, { input: { apply: 'heal_all' } });
 });
 
-test('arrow keys go through the menu', async (t) => {
+test('arrow keys go through the menu', ONLY_WHOLE, async (t) => {
   const { page, sent } = await start(t);
   await page.getByRole('button', { name: 'Faults', exact: true }).press('ArrowDown');
   await page.getByRole('group', { name: 'Faults', exact: true }).waitFor();
@@ -210,7 +210,7 @@ test('arrow keys go through the menu', async (t) => {
   await told(page, sent, { input: { apply: { node: { node: 1, action: 'kill' } } } });
 });
 
-test('the ledger counts, and what went wrong opens to its events', async (t) => {
+test('the ledger counts, and what went wrong opens to its events', ONLY_WHOLE, async (t) => {
   const { page } = await start(t);
   await page.getByRole('button', { name: /3 lost$/ }).click();
   const ledger = page.getByRole('region', { name: 'Delivery guarantees' });
@@ -224,7 +224,7 @@ test('the ledger counts, and what went wrong opens to its events', async (t) => 
   await shot(page, 'ui-ledger');
 });
 
-test('the menu closes on Escape and gives the focus back', async (t) => {
+test('the menu closes on Escape and gives the focus back', ONLY_WHOLE, async (t) => {
   const { page } = await start(t);
   const button = await nodeInFaultsMenu(page, 'controller 12');
   const is = (open) => button.and(page.locator(`[aria-expanded="${open}"]`)).waitFor();
@@ -256,7 +256,7 @@ test('time is paused, stepped and sped up', async (t) => {
   await shot(page, 'ui-paused');
 });
 
-test('the table says what the picture says', async (t) => {
+test('the table says what the picture says', ONLY_WHOLE, async (t) => {
   const { page, region } = await start(t);
   await page.keyboard.press('Escape');
   await page.keyboard.press('t');
@@ -371,7 +371,7 @@ test('a step that was missed says why, and begins again', async (t) => {
   await (await stepMenu(page)).getByRole('button', { name: 'Completed: Create a topic' }).waitFor();
 });
 
-test('the column of details opens and closes by keyboard, and covers nothing', async (t) => {
+test('the column of details opens and closes by keyboard, and covers nothing', ONLY_WHOLE, async (t) => {
   const { page } = await start(t, { path: SANDBOX });
   const record = topic(page, 'payments-with-a-long-name').getByRole('button', { name: 'line 2' });
   const details = page.getByRole('complementary', { name: 'record payments-with-a-long-name-0@2' });
@@ -406,7 +406,7 @@ test('the sandbox is made with other numbers', async (t) => {
   await told(page, sent, { session: { create_cluster: { brokers: 5, controllers: 1, seed: 42 } } });
 });
 
-test('lessons are links', async (t) => {
+test('lessons are links', ONLY_WHOLE, async (t) => {
   const { page, sent } = await start(t);
   await page.keyboard.press('Escape');
   await page.keyboard.press('l');
@@ -421,7 +421,7 @@ test('lessons are links', async (t) => {
   await told(page, sent, { session: { open: { lesson: 'first-records' } } });
 });
 
-test('keys mean the same on a busy page, which carries them out late', async (t) => {
+test('keys mean the same on a busy page, which carries them out late', ONLY_WHOLE, async (t) => {
   const { page } = await start(t);
   // Both come before the page gets to the first.
   const press = (...keys) => page.evaluate((keys) => {
@@ -440,7 +440,7 @@ test('keys mean the same on a busy page, which carries them out late', async (t)
 });
 
 for (const name of ['Settings', 'Help']) {
-  test(`the window of ${name}`, async (t) => {
+  test(`the window of ${name}`, ONLY_WHOLE, async (t) => {
     const { page } = await start(t);
     const button = page.getByRole('button', { name: 'Menu' });
     await mainMenu(page, name);
@@ -453,7 +453,7 @@ for (const name of ['Settings', 'Help']) {
   });
 }
 
-test('the theme is switched and kept', async (t) => {
+test('the theme is switched and kept', ONLY_WHOLE, async (t) => {
   const { page } = await start(t, { colorScheme: 'light' });
   await mainMenu(page, 'Settings');
   await page.getByLabel('Dark').check();
@@ -461,7 +461,7 @@ test('the theme is switched and kept', async (t) => {
   await page.locator('html[data-theme="dark"]').waitFor({ state: 'attached' });
 });
 
-test('panes are sized by keyboard, kept, and fill the screen', async (t) => {
+test('panes are sized by keyboard, kept, and fill the screen', ONLY_WHOLE, async (t) => {
   const { page, region } = await start(t);
   const separator = page.getByRole('separator', { name: 'Lesson pane width' });
   await separator.focus();
@@ -476,7 +476,7 @@ test('panes are sized by keyboard, kept, and fill the screen', async (t) => {
   await settles(page, () => region('Lesson').isVisible(), true);
 });
 
-test('an arrow key moves a separator in its direction, from the size that the step chose', async (t) => {
+test('an arrow key moves a separator in its direction, from the size that the step chose', ONLY_WHOLE, async (t) => {
   const { page } = await start(t);
   for (const [name, axis, back, forth] of [['Lesson pane width', 'x', 'ArrowLeft', 'ArrowRight'], ['Terminal pane height', 'y', 'ArrowUp', 'ArrowDown']]) {
     const separator = page.getByRole('separator', { name });
@@ -496,7 +496,7 @@ test('an arrow key moves a separator in its direction, from the size that the st
   }
 });
 
-test('panes are sized by pointer', async (t) => {
+test('panes are sized by pointer', ONLY_WHOLE, async (t) => {
   const { page } = await start(t);
   const separator = page.getByRole('separator', { name: 'Terminal pane height' });
   const box = await separator.boundingBox();
@@ -539,7 +539,7 @@ test('an engine that dies is started again, and given up when it keeps dying', a
 });
 
 for (const partitions of [100, 500]) {
-  test(`${partitions} partitions on each broker`, async (t) => {
+  test(`${partitions} partitions on each broker`, ONLY_WHOLE, async (t) => {
     const { page, sent, region } = await start(t, { messages: [opened, { cluster: { view: crowdedView(partitions) } }], path: SANDBOX });
     const last = topic(page, 'clicks').getByRole('button', { name: String(partitions - 1), exact: true });
     await last.click();
@@ -553,7 +553,7 @@ for (const partitions of [100, 500]) {
   });
 }
 
-test('states of nodes', async (t) => {
+test('states of nodes', ONLY_WHOLE, async (t) => {
   const view = busyView();
   ['stopping', 'down', 'no_power'].forEach((state, index) => { view.brokers[index].state = state; });
   const { page } = await start(t, { messages: [opened, { cluster: { view } }] });
@@ -562,7 +562,7 @@ test('states of nodes', async (t) => {
   assert.deepEqual(await violations(page), []);
 });
 
-test('a narrow page shows all three panes, and each can be maximized', async (t) => {
+test('a narrow page shows all three panes, and each can be maximized', ONLY_WHOLE, async (t) => {
   const { page, region } = await start(t, { viewport: NARROW });
   const menus = { Lesson: stepMenu, Cluster: viewMenu, Terminals: terminalMenu };
   const check = async (name, wanted) => {

@@ -90,7 +90,7 @@ for (const [output, command, line] of [
   ['more warnings', 'kafka-topics.sh --bootstrap-server localhost:9092 --list', /could not be established/],
   ['other lines', 'timeout 2 kafka-topics.sh --bootstrap-server localhost:9092 --list; for n in $(seq 30); do echo tick; sleep 1; done', /^tick$/],
 ]) {
-  test(`the Why button of a warning keeps the focus while ${output} arrive`, async (t) => {
+  test(`the Why button of a warning keeps the focus while ${output} arrive`, ONLY_WHOLE, async (t) => {
     const { page, errors } = await open(t, { path: '#/sandbox' });
     await hasBrokers(page);
     await type(page, 1, `fault kill 1; ${command}`);
@@ -124,7 +124,7 @@ test('a warning without a known cause does not offer Why', ONLY_WHOLE, async (t)
 });
 
 for (const [lesson, question, cause, options] of [
-  ['connect-errors', 'Why did the task fail?', /That record was produced to posts-0 at offset 1, with the value oops/, {}],
+  ['connect-errors', 'Why did the task fail?', /That record was produced to posts-0 at offset 1, with the value oops/, ONLY_WHOLE],
   ['streams-late-records', 'Why was a record dropped?', /That window is from 0 s to 10 s, with a grace period of 5 s/, ONLY_WHOLE],
   ['schemas-evolution', 'Why?', /they lack the field currency, which has no default/, ONLY_PYTHON],
 ]) {

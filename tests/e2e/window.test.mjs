@@ -60,7 +60,7 @@ async function everythingElse(page) {
   assert.equal(await moved(page), STILL, 'after going through it with Tab');
 }
 
-test('wheel, clicks and focus leave a wide page where it is', async (t) => {
+test('wheel, clicks and focus leave a wide page where it is', ONLY_WHOLE, async (t) => {
   const { page, errors } = await start(t, { viewport: WIDE });
   await terminalMenu(page, 'Show two terminals');
   await viewMenu(page, 'Show everything');
@@ -118,7 +118,7 @@ test('a low page scrolls as a whole, and paper gets the whole lesson', ONLY_WHOL
   assert.equal(cut, 0);
 });
 
-test('a pause for an answer is announced, and Play ends it', async (t) => {
+test('a pause for an answer is announced, and Play ends it', ONLY_WHOLE, async (t) => {
   for (const [colorScheme, viewport] of [['light', WIDE], ['dark', WIDE], ['light', PHONE]]) {
     const { page, sent } = await start(t, { colorScheme, viewport });
     await toPrediction(page);

@@ -80,7 +80,7 @@ fn builder(profile: Profile) -> impl Fn() -> Result<PathBuf> {
     move || match profile {
         Profile::Release => site::build(profile),
         Profile::Page => {
-            let dir = site::build_without_python(Profile::Page)?;
+            let dir = site::build_without_python()?;
             site_built.send(())?;
             Ok(dir)
         }

@@ -70,11 +70,12 @@ enum Split {
 pub(crate) fn build(profile: Profile) -> Result<PathBuf> {
     setup::wasm_target()?;
     parallel(vec![Box::new(move || wasm(profile)), Box::new(move || tools::build(profile.purpose()))])?;
-    assemble(profile)
+    fill_dist(profile, true)
 }
 
-/// Builds a site without the Python interpreter. [`python_module::add_to_site`] can add it to a development site later.
-pub(crate) fn build_without_python(profile: Profile) -> Result<PathBuf> {
+/// Builds a development site without the Python interpreter. [`python_module::add_to_site`] can add it later.
+pub(crate) fn build_without_python() -> Result<PathBuf> {
+    let profile = Profile::Page;
     setup::wasm_target()?;
     parallel(vec![Box::new(move || window_and_engine(profile)), Box::new(move || tools::build(profile.purpose()))])?;
     fill_dist(profile, false)
@@ -128,10 +129,6 @@ pub(crate) fn dist() -> PathBuf {
 }
 
 /// Fills the site's folder from the output of [`wasm`] and [`tools::build`], and returns it.
-fn assemble(profile: Profile) -> Result<PathBuf> {
-    fill_dist(profile, true)
-}
-
 fn fill_dist(profile: Profile, with_python: bool) -> Result<PathBuf> {
     let dist = dist();
     fill(&dist, profile, if profile == Profile::Release { Split::Cut } else { Split::None })?;

@@ -1,5 +1,5 @@
 //! The tests that run in a browser.
-use std::{fs, process::Command};
+use std::process::Command;
 
 use super::needs::{self, Need};
 use crate::{
@@ -65,20 +65,8 @@ pub(super) fn wasm() -> Result<()> {
     run("wasm tests", &mut command)
 }
 
-pub(super) fn end_to_end() -> Result<()> {
-    run("end-to-end tests", &mut npm_test(Profile::Release))
-}
-
-/// Runs the files with tests that `end_to_end` skips for lack of the interpreter.
-pub(super) fn end_to_end_with_python() -> Result<()> {
-    let mut npm = npm_test(Profile::Release);
-    for entry in fs::read_dir(setup::end_to_end_dir())? {
-        let path = entry?.path();
-        if path.to_string_lossy().ends_with(".test.mjs") && fs::read_to_string(&path)?.contains("_PYTHON") {
-            npm.arg(path);
-        }
-    }
-    run("end-to-end tests with Python", &mut npm)
+pub(super) fn end_to_end(profile: Profile) -> Result<()> {
+    run("end-to-end tests", &mut npm_test(profile))
 }
 
 pub(super) fn end_to_end_in_full() -> Result<()> {

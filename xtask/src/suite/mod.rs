@@ -157,7 +157,7 @@ mod tests {
             lists.flat_map(|list| names(list).unwrap()).collect()
         };
         let (gate, weekly) = (stages_of("ci.yml"), stages_of("weekly.yml"));
-        for name in CI.iter().map(|stage| stage.name).chain(["wasm", "e2e-python"]) {
+        for name in CI.iter().map(|stage| stage.name).chain(["wasm", "e2e-release"]) {
             assert!(gate.contains(&name), "ci.yml lacks {name}");
         }
         for name in names("--all").unwrap() {
@@ -196,7 +196,7 @@ mod tests {
         let stages = [
             stage("clippy", &[], || end("clippy").inspect(|()| _ = BOTH_RUNNING.wait())),
             stage("clients", &[], || end("clients")),
-            stage("e2e", &[Need::SiteWithoutPython], || end("e2e")),
+            stage("e2e", &[Need::DevelopmentSite], || end("e2e")),
         ];
         run_stages(&stages.each_ref(), |_| {
             BOTH_RUNNING.wait();

@@ -36,15 +36,15 @@ pub(crate) enum Need {
     TestTools,
     /// The release site in `dist/`.
     Site,
-    /// The release site without the Python interpreter, which takes a third of the build time.
-    SiteWithoutPython,
+    /// The development site without the Python interpreter, which takes a third of the release site's build time.
+    DevelopmentSite,
 }
 
 impl Need {
     /// Those that are provided in the background. The queues run beside each other.
     pub(super) const EARLY: [&[Need]; 2] = [
         &[Need::NodePackages, Need::Clients, Need::Linters, Need::ExampleTools, Need::Chromium],
-        &[Need::SiteWithoutPython],
+        &[Need::DevelopmentSite],
     ];
 
     /// Installs or builds it, unless it is up to date.
@@ -67,7 +67,7 @@ impl Need {
             }
             Need::TestTools => setup::wasm_target().and_then(|()| tools::build(Purpose::Tests)),
             Need::Site => site::build(Profile::Release).map(drop),
-            Need::SiteWithoutPython => site::build_without_python(Profile::Release).map(drop),
+            Need::DevelopmentSite => site::build_without_python().map(drop),
         }
     }
 

@@ -5,7 +5,9 @@ use super::{Stage, browser, needs::Need::*, platforms, verdicts};
 use crate::{
     clients, examples, package,
     process::{Result, WASM, cargo, executable, root, run},
-    scripts, setup, site, tidy,
+    scripts, setup,
+    site::{self, Profile},
+    tidy,
 };
 
 /// The stages of `.ci/run`.
@@ -52,9 +54,9 @@ pub(super) const CI: &[Stage] = &[
     },
     Stage {
         name: "e2e",
-        about: "The main end-to-end tests, on the release site without Python",
-        needs: &[Chromium, NodePackages, Clients, Binary, SiteWithoutPython],
-        check: browser::end_to_end,
+        about: "The main end-to-end tests, on the development site without Python",
+        needs: &[Chromium, NodePackages, Clients, Binary, DevelopmentSite],
+        check: || browser::end_to_end(Profile::Page),
     },
 ];
 
@@ -67,10 +69,10 @@ pub(super) const SLOW: &[Stage] = &[
         check: browser::wasm,
     },
     Stage {
-        name: "e2e-python",
-        about: "The main end-to-end tests that run Python, on the release site",
-        needs: &[Chromium, NodePackages, Site],
-        check: browser::end_to_end_with_python,
+        name: "e2e-release",
+        about: "The main end-to-end tests on the release site, with those of Python and of the download's size",
+        needs: &[Chromium, NodePackages, Clients, Binary, Site],
+        check: || browser::end_to_end(Profile::Release),
     },
     Stage {
         name: "e2e-all",
@@ -99,6 +101,14 @@ pub(super) const SLOW: &[Stage] = &[
         needs: &[],
         check: || {
             run("moments", cargo(&["test", "--workspace", "--locked", "paced_skipped"]).env("OTTLA_ALL_MOMENTS", "yes"))
+        },
+    },
+    Stage {
+        name: "causes-all",
+        about: "Why? names every cause of the hard incidents",
+        needs: &[],
+        check: || {
+            run("causes", cargo(&["test", "--workspace", "--locked", "why_names_the"]).env("OTTLA_ALL_CAUSES", "yes"))
         },
     },
     Stage {

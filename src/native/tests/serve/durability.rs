@@ -85,7 +85,7 @@ fn missing(server: &mut JsonServer, acknowledged: &BTreeSet<(Operation, i64)>) -
 /// `OTTLA_KILLS` sets the number of kills.
 #[test]
 fn acknowledged_work_survives_kills_under_load() {
-    let kills: u64 = std::env::var("OTTLA_KILLS").map_or(10, |text| text.parse().unwrap());
+    let kills: u64 = std::env::var("OTTLA_KILLS").map_or(KILLS_PER_DIRECTORY, |text| text.parse().unwrap());
     for seed in 0..kills.div_ceil(KILLS_PER_DIRECTORY) {
         let (folder, mut rng, mut acknowledged) = (Folder::new("kills"), Rng::new(seed), BTreeSet::new());
         let options = format!("{BUSY_CLUSTER} --version {}", ["4.3", "3.9", "4.3", "2.8"][seed as usize % 4]);

@@ -80,6 +80,11 @@ fn why_names_the_cause_of_each_puzzle() {
     assert_eq!(String::from_iter(failures.into_iter().flatten()), "");
 }
 
+/// The cases of a hard incident take long. The stage `causes-all` sets `OTTLA_ALL_CAUSES`, to check more than the first.
+fn sample<T>(cases: &[T]) -> &[T] {
+    if std::env::var_os("OTTLA_ALL_CAUSES").is_some() { cases } else { &cases[..1] }
+}
+
 /// Each case has a cause, the topic or group that it harms, and the answer.
 fn check_incident(id: &str, cases: &[(&str, &str, &str)]) {
     let healthy = incident_run(id, cases[0].0, true);
@@ -98,7 +103,7 @@ fn why_names_the_cause_of_checkout_errors() {
         ("advertised-listener", "orders", "WrongAddress"),
         ("min-isr-and-full-disk", "orders", "MinIsr"),
     ];
-    check_incident("checkout-errors", &cases);
+    check_incident("checkout-errors", sample(&cases));
 }
 
 #[test]
@@ -110,7 +115,7 @@ fn why_names_the_cause_of_mismatched_invoices() {
         ("aborted-transactions", "billing", "ReadAborted"),
         ("automatic-commits", "billing\")) Twice", "PollTimeout"),
     ];
-    check_incident("invoice-mismatch", &cases);
+    check_incident("invoice-mismatch", sample(&cases));
 }
 
 #[test]
@@ -121,7 +126,7 @@ fn why_names_the_cause_of_late_shipments() {
         ("open-transaction", "shipping", "OpenTransaction"),
         ("rebalance-loop", "shipping", "PollTimeout"),
     ];
-    check_incident("late-shipments", &cases);
+    check_incident("late-shipments", sample(&cases));
 }
 
 #[test]
