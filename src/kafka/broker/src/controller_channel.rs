@@ -9,7 +9,10 @@ use ottla_collections::OrderedMap;
 use ottla_controller::ControllerAddress;
 use ottla_wire::{Request, RequestKind, ResponseKind};
 use ottla_world::{ConnectionId, Context, Input, Time};
-use std::collections::VecDeque;
+use std::{
+    collections::VecDeque,
+    mem::{Discriminant, discriminant},
+};
 
 /// Why a request was sent, which determines how its response is handled.
 #[derive(Clone, Debug, PartialEq)]
@@ -39,6 +42,37 @@ struct Call {
     deadline: Time,
 }
 
+/// A summary of the queued and in-flight requests. A reassignment can cause thousands, and every event asks about them.
+#[derive(Clone, Debug, Default)]
+struct Outstanding {
+    by_deadline: OrderedMap<Time, u32>,
+    by_kind: Vec<(Discriminant<Purpose>, u32)>,
+}
+
+impl Outstanding {
+    fn add(&mut self, call: &Call) {
+        *self.by_deadline.entry(call.deadline).or_default() += 1;
+        match self.count_mut(&call.purpose) {
+            Some(count) => *count += 1,
+            None => self.by_kind.push((discriminant(&call.purpose), 1)),
+        }
+    }
+
+    fn remove(&mut self, call: &Call) {
+        match self.by_deadline.get_mut(&call.deadline) {
+            Some(count @ 2..) => *count -= 1,
+            _ => _ = self.by_deadline.remove(&call.deadline),
+        }
+        if let Some(count) = self.count_mut(&call.purpose) {
+            *count -= 1;
+        }
+    }
+
+    fn count_mut(&mut self, purpose: &Purpose) -> Option<&mut u32> {
+        self.by_kind.iter_mut().find(|(kind, _)| *kind == discriminant(purpose)).map(|(_, count)| count)
+    }
+}
+
 /// The connection to the active controller, with its queued and in-flight requests.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ControllerChannel {
@@ -48,6 +82,7 @@ pub(crate) struct ControllerChannel {
     open: bool,
     queue: VecDeque<Call>,
     in_flight: OrderedMap<i32, Call>,
+    outstanding: Outstanding,
     next_correlation_id: i32,
     retry_at: Option<Time>,
 }
@@ -62,12 +97,14 @@ impl ControllerChannel {
 
     /// Queues a request for the active controller. The request times out after `timeout_ms`.
     pub(crate) fn call(&mut self, now: Time, purpose: Purpose, version: i16, body: RequestKind, timeout_ms: u64) {
-        self.queue.push_back(Call { purpose, version, body, deadline: now.plus_millis(timeout_ms) });
+        let call = Call { purpose, version, body, deadline: now.plus_millis(timeout_ms) };
+        self.outstanding.add(&call);
+        self.queue.push_back(call);
     }
 
-    /// Whether a request with this purpose is queued or in flight.
+    /// Whether a request with this kind of purpose is queued or in flight.
     pub(crate) fn has(&self, purpose: &Purpose) -> bool {
-        self.queue.iter().chain(self.in_flight.values()).any(|c| c.purpose == *purpose)
+        self.outstanding.by_kind.iter().any(|(kind, count)| *kind == discriminant(purpose) && *count > 0)
     }
 
     /// Handles an input. Returns `None` if it is not for this channel, and `Some(Some(_))` if it completes a request.
@@ -99,8 +136,12 @@ impl ControllerChannel {
                 self.retry_at = Some(cx.now().plus_millis(BACKOFF_MS));
                 None
             }
-            Ok((_, response)) => Some((call.purpose, response)),
+            Ok((_, response)) => {
+                self.outstanding.remove(&call);
+                Some((call.purpose, response))
+            }
             Err(error) => {
+                self.outstanding.remove(&call);
                 cx.note(format!("bad answer of the controller: {error}"));
                 None
             }
@@ -153,7 +194,10 @@ impl ControllerChannel {
                         cx.send(connection, frame);
                         self.in_flight.insert(id, call);
                     }
-                    Err(error) => cx.note(format!("can't ask the controller: {error}")),
+                    Err(error) => {
+                        self.outstanding.remove(&call);
+                        cx.note(format!("can't ask the controller: {error}"));
+                    }
                 }
             }
         }
@@ -169,20 +213,16 @@ impl ControllerChannel {
 
     fn expire(&mut self, now: Time) -> Vec<Purpose> {
         let mut expired = Vec::new();
-        self.queue.retain(|call| {
+        let mut keep = |call: &Call| {
             let timed_out = call.deadline <= now;
             if timed_out {
+                self.outstanding.remove(call);
                 expired.push(call.purpose.clone());
             }
             !timed_out
-        });
-        self.in_flight.retain(|_, call| {
-            let timed_out = call.deadline <= now;
-            if timed_out {
-                expired.push(call.purpose.clone());
-            }
-            !timed_out
-        });
+        };
+        self.queue.retain(&mut keep);
+        self.in_flight.retain(|_, call| keep(call));
         expired
     }
 
@@ -192,7 +232,7 @@ impl ControllerChannel {
     }
 
     fn next_deadline(&self) -> Option<Time> {
-        self.queue.iter().chain(self.in_flight.values()).map(|call| call.deadline).min()
+        self.outstanding.by_deadline.first_key_value().map(|(deadline, _)| *deadline)
     }
 }
 
@@ -208,4 +248,39 @@ fn is_not_controller(response: &ResponseKind) -> bool {
         _ => 0,
     };
     code == ottla_wire::ErrorCode::NotController.code()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_summary_follows_requests_until_they_expire() {
+        let mut channel = ControllerChannel::new(1);
+        let isr_change = |partition| Purpose::AlterPartition((uuid::Uuid::nil(), partition), 0);
+        for (purpose, timeout_ms) in
+            [(isr_change(0), 30), (Purpose::Heartbeat, 10), (isr_change(1), 10), (Purpose::Register, 20)]
+        {
+            channel.call(
+                Time::from_millis(0),
+                purpose,
+                0,
+                RequestKind::BrokerHeartbeat(Default::default()),
+                timeout_ms,
+            );
+        }
+        for (now_ms, expired, next_ms, has) in [
+            (9, 0, Some(10), [true, true, true]),
+            (10, 2, Some(20), [false, true, true]),
+            (20, 1, Some(30), [false, false, true]),
+            (30, 1, None, [false, false, false]),
+        ] {
+            assert_eq!(channel.expire(Time::from_millis(now_ms)).len(), expired);
+            assert_eq!(channel.next_wakeup(), next_ms.map(Time::from_millis));
+            assert_eq!(
+                [Purpose::Heartbeat, Purpose::Register, isr_change(0)].map(|purpose| channel.has(&purpose)),
+                has
+            );
+        }
+    }
 }

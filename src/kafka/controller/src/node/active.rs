@@ -14,7 +14,7 @@ use crate::record::{MetadataRecord, records_batch};
 use ottla_fact::{Fact, Reason};
 use ottla_wire::{RequestKind, ResponseKind};
 use ottla_world::{Context, Time};
-use std::sync::Arc;
+use std::{collections::VecDeque, sync::Arc};
 
 /// A response that is deferred until its records are committed.
 #[derive(Clone, Debug)]
@@ -68,7 +68,8 @@ pub(super) struct Active {
     drain_at: Option<Time>,
     /// The offset of the next scheduled record.
     next_offset: i64,
-    deferred: Vec<DeferredResponse>,
+    /// In the order of their offsets.
+    deferred: VecDeque<DeferredResponse>,
     timers: Timers,
 }
 
@@ -89,7 +90,7 @@ impl Active {
             pending: Vec::new(),
             drain_at: None,
             next_offset,
-            deferred: Vec::new(),
+            deferred: VecDeque::new(),
             timers: Timers::new(config, now),
         }
     }
@@ -126,7 +127,7 @@ impl Active {
         request: RequestKind,
     ) {
         self.schedule(cx, facts::reason_of(&request), result.records);
-        self.deferred.push(DeferredResponse {
+        self.deferred.push_back(DeferredResponse {
             end_offset: self.next_offset,
             reply,
             request,
@@ -174,16 +175,9 @@ impl Active {
 
     /// Sends the responses whose records are committed.
     pub(super) fn complete(&mut self, cx: &mut Context<'_>, high_watermark: i64) {
-        if self.deferred.is_empty() {
-            return;
-        }
-        for deferred in std::mem::take(&mut self.deferred) {
-            // The image includes uncommitted records, which a failover can discard. No response may reveal them.
-            if deferred.end_offset <= high_watermark {
-                deferred.reply.send(cx, deferred.response);
-            } else {
-                self.deferred.push(deferred);
-            }
+        // The image includes uncommitted records, which a failover can discard. No response may reveal them.
+        while let Some(deferred) = self.deferred.pop_front_if(|deferred| deferred.end_offset <= high_watermark) {
+            deferred.reply.send(cx, deferred.response);
         }
     }
 
