@@ -131,6 +131,8 @@ pub struct BrokerMetrics<'a> {
     pub meters: &'a BrokerMeters,
     /// The number of replicas on the broker.
     pub partitions: u64,
+    /// The total size of their logs.
+    pub log_size_bytes: u64,
     /// The number of partitions that the broker leads. The next four fields count only these partitions.
     pub leaders: u64,
     /// Partitions with fewer in-sync replicas than their replication factor.
@@ -167,6 +169,7 @@ impl Broker {
         let mut metrics = BrokerMetrics {
             meters,
             partitions: self.replicas.partitions.len() as u64,
+            log_size_bytes: 0,
             leaders: 0,
             under_replicated: 0,
             under_min_isr: 0,
@@ -174,7 +177,11 @@ impl Broker {
             reassigning: 0,
             max_follower_lag: meters.follower_lag.values().max().map_or(0, |lag| lag.unsigned_abs()),
         };
-        for partition in self.replicas.partitions.values().filter(|partition| partition.is_leader()) {
+        for partition in self.replicas.partitions.values() {
+            metrics.log_size_bytes += partition.log.size_bytes();
+            if !partition.is_leader() {
+                continue;
+            }
             let (state, min_isr) = (&partition.state, partition.min_isr(self.config.version));
             metrics.leaders += 1;
             metrics.under_replicated += u64::from(state.isr.len() + state.adding.len() < state.replicas.len());

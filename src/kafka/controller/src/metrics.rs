@@ -27,30 +27,18 @@ impl ControllerMetrics {
     /// Computes the metrics from a metadata image. In ZooKeeper mode, a broker that is not the controller passes `None`, and
     /// its gauges are zero.
     pub fn new(is_active: bool, image: Option<&MetadataImage>, unclean_elections: Meter) -> ControllerMetrics {
-        let mut metrics = ControllerMetrics {
+        let brokers = || image.into_iter().flat_map(|image| image.brokers().values());
+        let partitions = image.map(MetadataImage::partition_counts).unwrap_or_default();
+        ControllerMetrics {
             is_active,
-            active_brokers: 0,
-            fenced_brokers: 0,
-            topics: 0,
-            partitions: 0,
-            offline_partitions: 0,
-            imbalanced_partitions: 0,
+            active_brokers: brokers().filter(|broker| !broker.fenced).count() as u64,
+            fenced_brokers: brokers().filter(|broker| broker.fenced).count() as u64,
+            topics: image.map_or(0, |image| image.topic_ids().len() as u64),
+            partitions: partitions.all,
+            offline_partitions: partitions.offline,
+            imbalanced_partitions: partitions.imbalanced,
             unclean_elections,
-        };
-        let Some(image) = image else { return metrics };
-        for broker in image.brokers().values() {
-            metrics.active_brokers += u64::from(!broker.fenced);
-            metrics.fenced_brokers += u64::from(broker.fenced);
         }
-        for topic in image.topics() {
-            metrics.topics += 1;
-            for partition in topic.partitions.values() {
-                metrics.partitions += 1;
-                metrics.offline_partitions += u64::from(!partition.has_leader());
-                metrics.imbalanced_partitions += u64::from(!partition.has_preferred_leader());
-            }
-        }
-        metrics
     }
 }
 

@@ -16,6 +16,7 @@ mod tests;
 pub use cluster::{BrokerRegistration, ControllerRegistration};
 pub use configs::{ConfigResource, ConfigSource};
 pub use quota::QuotaShare;
+use topic::PartitionCounts;
 pub use topic::{PartitionState, TopicImage};
 
 use crate::{acls::AclsImage, record::UserScramCredential};
@@ -46,6 +47,7 @@ pub struct MetadataImage {
     controllers: BTreeMap<i32, ControllerRegistration>,
     topics: OrderedMap<Uuid, Arc<TopicImage>>,
     topic_ids: BTreeMap<String, Uuid>,
+    partition_counts: PartitionCounts,
     configs: configs::Configs,
     features: BTreeMap<String, i16>,
     quotas: BTreeMap<QuotaEntity, BTreeMap<String, u64>>,
@@ -65,6 +67,7 @@ impl Default for MetadataImage {
             controllers: BTreeMap::new(),
             topics: OrderedMap::new(),
             topic_ids: BTreeMap::new(),
+            partition_counts: PartitionCounts::default(),
             configs: OrderedMap::new(),
             features: BTreeMap::new(),
             quotas: BTreeMap::new(),
@@ -145,6 +148,11 @@ impl MetadataImage {
     /// The topic IDs, keyed by topic name.
     pub fn topic_ids(&self) -> &BTreeMap<String, Uuid> {
         &self.topic_ids
+    }
+
+    /// The totals over all partitions, without visiting them.
+    pub(crate) fn partition_counts(&self) -> PartitionCounts {
+        self.partition_counts
     }
 
     /// Looks up a topic by name.

@@ -73,7 +73,7 @@ impl MetadataImage {
     }
 
     /// An image with only the existing partitions that `records` change, and the topics that they remove. Unlike a clone, it does
-    /// not make the next replay copy whole topics.
+    /// not make the next replay copy whole topics. It is only for lookups.
     pub fn affected_by(&self, records: &[MetadataRecord]) -> MetadataImage {
         let mut affected = MetadataImage::default();
         for record in records {
@@ -96,29 +96,37 @@ impl MetadataImage {
 
     fn add_topic(&mut self, topic: &Topic) {
         let image = TopicImage { name: topic.name.clone(), id: topic.topic_id, partitions: BTreeMap::new() };
-        self.topics.insert(topic.topic_id, Arc::new(image));
+        if let Some(replaced) = self.topics.insert(topic.topic_id, Arc::new(image)) {
+            self.uncount(&replaced);
+        }
         self.topic_ids.insert(topic.name.clone(), topic.topic_id);
     }
 
-    fn topic_mut(&mut self, id: Uuid) -> Option<&mut TopicImage> {
-        self.topics.get_mut(&id).map(Arc::make_mut)
+    fn uncount(&mut self, topic: &TopicImage) {
+        topic.partitions.values().for_each(|partition| self.partition_counts.remove(partition));
     }
 
     fn add_partition(&mut self, record: &Partition) {
-        if let Some(topic) = self.topic_mut(record.topic_id) {
-            topic.partitions.insert(record.partition_id, PartitionState::new(record));
-        }
+        self.set_partition(record.topic_id, record.partition_id, PartitionState::new(record));
     }
 
     fn change_partition(&mut self, change: &PartitionChange) {
-        let Some(topic) = self.topic_mut(change.topic_id) else { return };
-        if let Some(partition) = topic.partitions.get_mut(&change.partition_id) {
-            *partition = partition.changed(change);
+        if let Some(partition) = self.partition_by_id(change.topic_id, change.partition_id) {
+            self.set_partition(change.topic_id, change.partition_id, partition.changed(change));
+        }
+    }
+
+    fn set_partition(&mut self, topic_id: Uuid, index: i32, partition: PartitionState) {
+        let Some(topic) = self.topics.get_mut(&topic_id) else { return };
+        self.partition_counts.add(&partition);
+        if let Some(replaced) = Arc::make_mut(topic).partitions.insert(index, partition) {
+            self.partition_counts.remove(&replaced);
         }
     }
 
     fn remove_topic(&mut self, id: Uuid) {
         let Some(topic) = self.topics.remove(&id) else { return };
+        self.uncount(&topic);
         self.topic_ids.remove(&topic.name);
         self.configs.remove(&ConfigResource::Topic(topic.name.clone()));
     }

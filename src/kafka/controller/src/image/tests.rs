@@ -39,6 +39,33 @@ fn partition_changes_bump_epochs() {
 }
 
 #[test]
+fn partition_counts_follow_every_record() {
+    let mut image = image_with_topic();
+    let elect = |leader| MetadataRecord::PartitionChange(PartitionChange { leader, ..PartitionChange::new(ID, 0) });
+    let second = |leader| {
+        let partition =
+            record::Partition { topic_id: ID, partition_id: 1, replicas: vec![3, 2], leader, ..Default::default() };
+        MetadataRecord::Partition(partition)
+    };
+    for (record, expected) in [
+        (elect(3), (1, 0, 1)),
+        (elect(-1), (1, 1, 1)),
+        (second(2), (2, 1, 2)),
+        (second(3), (2, 1, 1)),
+        (elect(2), (2, 0, 0)),
+        (MetadataRecord::Topic(record::Topic { name: "orders".into(), topic_id: ID }), (0, 0, 0)),
+        (elect(3), (0, 0, 0)),
+        (second(-1), (1, 1, 1)),
+        (MetadataRecord::RemoveTopic { topic_id: ID }, (0, 0, 0)),
+        (second(3), (0, 0, 0)),
+    ] {
+        image.replay(image.offset() + 1, &record);
+        let counts = image.partition_counts();
+        assert_eq!((counts.all, counts.offline, counts.imbalanced), expected, "{record:?}");
+    }
+}
+
+#[test]
 fn removing_a_topic_removes_its_configs() {
     let mut image = image_with_topic();
     set_config(&mut image, &ConfigResource::Topic("orders".into()), "retention.ms", Some("5"));

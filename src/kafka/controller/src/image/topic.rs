@@ -119,3 +119,27 @@ pub struct TopicImage {
     /// The partitions by index.
     pub partitions: BTreeMap<i32, PartitionState>,
 }
+
+/// Running totals over the partitions of an image.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct PartitionCounts {
+    pub(crate) all: u64,
+    /// Those without a leader.
+    pub(crate) offline: u64,
+    /// Those whose leader is not the preferred replica.
+    pub(crate) imbalanced: u64,
+}
+
+impl PartitionCounts {
+    pub(super) fn add(&mut self, partition: &PartitionState) {
+        self.all += 1;
+        self.offline += u64::from(!partition.has_leader());
+        self.imbalanced += u64::from(!partition.has_preferred_leader());
+    }
+
+    pub(super) fn remove(&mut self, partition: &PartitionState) {
+        self.all -= 1;
+        self.offline -= u64::from(!partition.has_leader());
+        self.imbalanced -= u64::from(!partition.has_preferred_leader());
+    }
+}

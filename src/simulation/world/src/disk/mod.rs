@@ -27,7 +27,7 @@ pub use extent::{EXTENT_BYTES, Extent};
 use crate::{Digest, Rng};
 use bytes::Bytes;
 use file::File;
-use ottla_collections::OrderedMap;
+use ottla_collections::{OrderedMap, OrderedSet};
 use std::sync::Arc;
 
 /// The disk of one host. Paths are `/`-separated, and are either absolute or relative to the host's root directory.
@@ -36,8 +36,8 @@ pub struct Disk {
     files: OrderedMap<Arc<str>, File>,
     /// The total size of all files that are not preinstalled.
     used_bytes: u64,
-    /// The number of files with unflushed changes.
-    dirty_files: u64,
+    /// The paths of the files with unflushed changes.
+    dirty_files: OrderedSet<Arc<str>>,
     capacity_bytes: Option<u64>,
     /// This disk's share of the disk budget, if there is one.
     allowance: Option<Allowance>,
@@ -348,7 +348,7 @@ impl Disk {
     fn make_durable(&mut self, path: &str) {
         let Some(file) = self.files.get_mut(path) else { return };
         let Some(from) = file.flush() else { return };
-        self.dirty_files -= 1;
+        self.dirty_files.remove(path);
         if let Some(changes) = self.changes.as_mut().filter(|_| !self.tracks_writes) {
             changes.push(DiskChange::written(path.into(), &file.data, from));
         }
@@ -378,11 +378,11 @@ impl Disk {
 
     /// Whether any file has unflushed changes.
     pub fn is_dirty(&self) -> bool {
-        self.dirty_files > 0
+        !self.dirty_files.is_empty()
     }
 
     fn dirty_paths(&self) -> Vec<Arc<str>> {
-        self.files.iter().filter(|(_, f)| f.dirty_from.is_some()).map(|(p, _)| p.clone()).collect()
+        self.dirty_files.iter().cloned().collect()
     }
 
     /// Simulates a power cut: each file reverts to its flushed contents. A random prefix of later appends may survive, and its
@@ -467,7 +467,11 @@ impl Disk {
         change(file);
         self.reserved_bytes += file.reserved_bytes;
         self.used_bytes = self.used_bytes - bytes + file.data.len();
-        self.dirty_files = self.dirty_files - u64::from(dirty) + u64::from(file.dirty_from.is_some());
+        match (dirty, file.dirty_from.is_some()) {
+            (false, true) => _ = self.dirty_files.insert(path.into()),
+            (true, false) => _ = self.dirty_files.remove(path),
+            _ => {}
+        }
     }
 
     fn remove_entry(&mut self, path: &str) -> Option<File> {
@@ -478,7 +482,7 @@ impl Disk {
         }
         self.used_bytes -= file.data.len();
         self.reserved_bytes -= file.reserved_bytes;
-        self.dirty_files -= u64::from(file.dirty_from.is_some());
+        self.dirty_files.remove(path);
         extent::count_released(file.data.extents().len());
         Some(file)
     }

@@ -96,13 +96,13 @@ impl Partitions {
 
     fn record_changes(&mut self, now: Time, image: &MetadataImage) {
         let fenced: Vec<i32> = image.brokers().values().filter(|b| b.fenced).map(|b| b.id).collect();
-        for topic in image.shared_topics().filter(|topic| !topic.name.starts_with("__")) {
-            let last = self.last.get(topic.id.as_bytes());
-            if last.is_some_and(|last| Arc::ptr_eq(last, topic)) {
+        for topic in self.changed_topics(image) {
+            let last = Arc::make_mut(&mut self.last).insert(*topic.id.as_bytes(), topic.clone());
+            if topic.name.starts_with("__") {
                 continue;
             }
             for (partition, state) in &topic.partitions {
-                let before = last.and_then(|last| last.partitions.get(partition));
+                let before = last.as_ref().and_then(|last| last.partitions.get(partition));
                 if before.is_some_and(|before| before.partition_epoch == state.partition_epoch) {
                     continue;
                 }
@@ -119,8 +119,23 @@ impl Partitions {
                     });
                 }
             }
-            Arc::make_mut(&mut self.last).insert(*topic.id.as_bytes(), topic.clone());
         }
+    }
+
+    /// The topics that are not as last seen. Both lists are sorted by ID, so an unchanged topic is skipped without being read.
+    fn changed_topics<'i>(&self, image: &'i MetadataImage) -> Vec<&'i Arc<TopicImage>> {
+        let mut seen = self.last.iter().peekable();
+        let is_changed = |topic: &&Arc<TopicImage>| {
+            while let Some((_, last)) =
+                seen.next_if(|(id, last)| Arc::ptr_eq(last, topic) || *id <= topic.id.as_bytes())
+            {
+                if Arc::ptr_eq(last, topic) {
+                    return false;
+                }
+            }
+            true
+        };
+        image.shared_topics().filter(is_changed).collect()
     }
 }
 

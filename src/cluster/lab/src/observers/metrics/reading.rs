@@ -90,7 +90,7 @@ impl<'w> Reading<'w> {
             Source::Controller(read) => read(self.controller.as_ref()?),
             Source::Broker(read) => self.broker.as_ref().map(|(node, metrics)| read(node, metrics))?,
             Source::Topic(meter) => Value::Meter(self.broker.as_ref()?.1.meters.all_topics(meter)),
-            Source::LogSize => Value::Gauge(self.broker.as_ref()?.0.marks().map(|m| m.log.size_bytes() as i64).sum()),
+            Source::LogSize => Value::Gauge(self.broker.as_ref()?.1.log_size_bytes as i64),
             Source::LogOffset(_) | Source::Producer(..) | Source::Consumer(..) => return None,
         })
     }
