@@ -6,7 +6,7 @@ import { describe, test } from 'node:test';
 import { buildOf, hasWaitingUpdate, nextBuild, serveUncached } from './browsers/deployment.mjs';
 import { chromium, firefox, webkit } from './browsers/drivers.mjs';
 import { eventually, exists, finishLesson, run, textOf, visit, waitFor, waitForOutput, waitUntilCached } from './browsers/tab.mjs';
-import { ONLY_WHOLE, WHOLE } from './site.mjs';
+import { ONLY_RELEASE, ONLY_WHOLE, WHOLE } from './site.mjs';
 import { saved, savedToDisks } from './stored.mjs';
 import { SERVER } from './terminal.mjs';
 
@@ -57,7 +57,7 @@ for (const [name, start] of Object.entries({ chromium, firefox, ...(WHOLE && { w
 
     if (name !== 'chromium' && !WHOLE) return;
 
-    test(`${name}: lessons that were never opened work after the server has stopped`, async (t) => {
+    test(`${name}: lessons that were never opened work after the server has stopped`, ONLY_RELEASE, async (t) => {
       const { site, tab } = await firstVisit(t, start);
       await waitUntilCached(tab);
       site.close();

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { advance, applied } from './engine.mjs';
-import { ONLY_WHOLE, open, settles, shot, useSite, violations } from './site.mjs';
+import { ONLY_RELEASE, ONLY_WHOLE, open, settles, shot, useSite, violations } from './site.mjs';
 import { idle, inScrollback, topic } from './terminal.mjs';
 
 useSite();
@@ -50,7 +50,7 @@ async function pausedWithTopic(t, options) {
   return opened;
 }
 
-test('a system is built, broken, counted, explained, compared and shared', async (t) => {
+test('a system is built, broken, counted, explained, compared and shared', ONLY_RELEASE, async (t) => {
   const { page, errors } = await pausedWithTopic(t);
   await add(page, 'Consumer', { 'Milliseconds per record': '40', Commit: 'auto' });
   assert.match(await add(page, 'Consumer'), /--group billing --work-ms 40 --commit auto --property client.id=billing-2 &$/);

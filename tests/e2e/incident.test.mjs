@@ -5,7 +5,7 @@ import { audit, check, hasVariant, progressOf, resultsOf, revealSolution, run, s
 import { press } from './code.mjs';
 import { mainMenu } from './controls.mjs';
 import { advance } from './engine.mjs';
-import { ONLY_WHOLE, open, settles, useSite } from './site.mjs';
+import { ONLY_RELEASE, ONLY_WHOLE, open, settles, useSite } from './site.mjs';
 import { saved } from './stored.mjs';
 
 /** In its first variant, a firewall rule on broker 2 drops the traffic from broker 3. */
@@ -26,7 +26,7 @@ function watchForSpoilers() {
   }).observe(document, { childList: true, subtree: true });
 }
 
-test('a repair needs its cause, and harm is shown below the action before it', async (t) => {
+test('a repair needs its cause, and harm is shown below the action before it', ONLY_RELEASE, async (t) => {
   const { page, errors } = await open(t, { path: `#/lesson/${ID}/1`, prepare: (page) => page.addInitScript(watchForSpoilers) });
   await page.locator('.panel.is-firing', { hasText: 'Under-replicated partitions' }).waitFor();
   await press(page, 'Pause');

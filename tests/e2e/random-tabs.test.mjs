@@ -12,7 +12,7 @@ import {
   claimOf, closeDialog, deleteRow, download, hashOf, labRows, newCluster, openProfile, opened, readCode, readNotes, replayRun,
   resetLab, share, visit, writeCode, writeNote,
 } from './saved-labs.mjs';
-import { WHOLE, useSite } from './site.mjs';
+import { ONLY_RELEASE, WHOLE, useSite } from './site.mjs';
 import { saved } from './stored.mjs';
 import { Model } from './tabs-model.mjs';
 import { enter } from './terminal.mjs';
@@ -321,7 +321,7 @@ const SEEDS = process.env.SEED ? [Number(process.env.SEED)] : Array.from({ lengt
 const STEPS = Number(process.env.STEPS ?? (WHOLE ? 50 : 6));
 
 for (const seed of SEEDS) {
-  test(`no work is lost and every message about saving is true, with seed ${seed}`, async (t) => {
+  test(`no work is lost and every message about saving is true, with seed ${seed}`, ONLY_RELEASE, async (t) => {
     const sequence = new Sequence(await openProfile(t), seed);
     try {
       await play(sequence, seed, STEPS);

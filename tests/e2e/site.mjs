@@ -26,7 +26,7 @@ export const WHOLE = process.env.WHOLE === 'yes';
 /** The options of a test that only `e2e-all` runs, to keep CI short. */
 export const ONLY_WHOLE = { skip: !WHOLE && 'runs in `cargo xtask test --all`' };
 
-/** The options of a test that needs the split, compressed build. xtask sets `RELEASE`, so CI cannot skip it by accident. */
+/** The options of a test that needs the release build's files or speed. xtask sets `RELEASE`, so no stage skips it by accident. */
 export const ONLY_RELEASE = { skip: !process.env.RELEASE && !existsSync(`${DIST}/index.html.br`) && 'needs a release build' };
 
 /** The options of a slow test that also needs the release build. */

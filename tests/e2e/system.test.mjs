@@ -1,7 +1,7 @@
 // The page "Your system": paste settings, read the table, take a fix, and watch a run.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ONLY_WHOLE, looks, open, settles, shot, useSite, violations } from './site.mjs';
+import { ONLY_RELEASE, ONLY_WHOLE, looks, open, settles, shot, useSite, violations } from './site.mjs';
 
 useSite();
 
@@ -30,7 +30,7 @@ const cell = (page, id, measure) => row(page, id).locator(`[data-measure=${measu
 const hash = (page) => new URL(page.url()).hash.slice(1);
 
 for (const [name, options] of looks(LOOKS, 'phone')) {
-  test(`pasted settings fill the form and the table, without their secrets, ${name}`, async (t) => {
+  test(`pasted settings fill the form and the table, without their secrets, ${name}`, ONLY_RELEASE, async (t) => {
     const { page, errors } = await openSystem(t, SMALL, options);
     await page.getByRole('button', { name: 'Paste settings' }).click();
     await page.locator('#picker').setInputFiles({ name: 'application.yml', mimeType: 'text/plain', buffer: Buffer.from(`\ufeff${YAML.replaceAll('\n', '\r\n')}`, 'utf16le') });

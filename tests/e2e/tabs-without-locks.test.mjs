@@ -3,12 +3,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { press } from './code.mjs';
 import { claims, openProfile, readNotes, stores, writeNote } from './saved-labs.mjs';
-import { useSite } from './site.mjs';
+import { ONLY_RELEASE, useSite } from './site.mjs';
 import { saved } from './stored.mjs';
 
 useSite({ host: 'ottla.test' });
 
-test('one tab saves the lab, and after a takeover the other saves a copy', async (t) => {
+// A tab keeps its lock only if it answers within 300 ms, which an unoptimized engine on a busy machine may not.
+test('one tab saves the lab, and after a takeover the other saves a copy', ONLY_RELEASE, async (t) => {
   const profile = await openProfile(t);
   const first = await profile.newTab('#/sandbox');
   assert.equal(await first.evaluate(() => navigator.locks), undefined);

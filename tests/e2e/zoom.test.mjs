@@ -5,7 +5,7 @@ import { chromium, firefox, webkit } from './browsers/drivers.mjs';
 import { finishLesson, waitFor } from './browsers/tab.mjs';
 import { retry } from './retry.mjs';
 import { serve } from './server.mjs';
-import { DIST, looks } from './site.mjs';
+import { DIST, ONLY_RELEASE, looks } from './site.mjs';
 
 const BROWSERS = { 'older zoom': (size) => chromium(size, ['--disable-blink-features=StandardizedBrowserZoom']), chromium, firefox, webkit };
 
@@ -33,7 +33,7 @@ function arrowEnds() {
 }
 
 for (const [name, start] of looks(BROWSERS, 'older zoom')) {
-  test(name, async (t) => {
+  test(name, ONLY_RELEASE, async (t) => {
     const [site, tab] = [await serve(DIST), await start({ width: 1920, height: 950 })];
     t.after(() => tab.close().finally(() => site.close()));
     await tab.goto(`${site.url}#/lesson/first-records`);
