@@ -36,7 +36,7 @@ pub(crate) enum Need {
     TestTools,
     /// The release site in `dist/`.
     Site,
-    /// The development site without the Python interpreter, which takes a third of the release site's build time.
+    /// The development site without the Python interpreter. It builds much faster than the release site.
     DevelopmentSite,
 }
 
