@@ -538,6 +538,22 @@ test('an engine that dies is started again, and given up when it keeps dying', a
   await page.locator('html[data-engine="stopped"]').waitFor({ state: 'attached' });
 });
 
+test('a stopped engine does not show the saved labs that an earlier one listed', ONLY_WHOLE, async (t) => {
+  const { page } = await start(t);
+  await mainMenu(page, 'Settings');
+  const lab = { key: '1', lab: 'sandbox', running: false, is_open_elsewhere: false, aside: null, saved_ms: 0, bytes: 0 };
+  await page.evaluate((labs) => window.engineSays({ session: { labs } }), [lab]);
+  await page.locator('.kept-labs li').waitFor();
+  await page.keyboard.press('Escape');
+
+  const dying = `postMessage('"Ready"'); onmessage = () => { throw new Error('index out of bounds'); };`;
+  await page.route('**/worker-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: dying }));
+  await page.workers()[0].evaluate(() => { setTimeout(() => { throw new Error('index out of bounds'); }); });
+  await page.getByRole('button', { name: 'Restart engine' }).waitFor();
+  await page.getByRole('group', { name: 'Saved labs' }).waitFor();
+  assert.equal(await page.locator('.kept-labs li').count(), 0);
+});
+
 for (const partitions of [100, 500]) {
   test(`${partitions} partitions on each broker`, ONLY_WHOLE, async (t) => {
     const { page, sent, region } = await start(t, { messages: [opened, { cluster: { view: crowdedView(partitions) } }], path: SANDBOX });
