@@ -60,7 +60,7 @@ for (const [by, hand] of Object.entries(HANDS)) {
     await sees(page, 1, /^two euros$/);
     await press('Timeline');
     await press('2 runs');
-    await settles(page, async () => (await page.locator('.run-does small').allInnerTexts()).join(), '0 lost,1 lost');
+    await settles(page, async () => (await page.locator('.run-does small').allInnerTexts()).join(), '0 gone from the log,1 gone from the log');
     await shot(page, `story-kept-${by}`);
     assert.deepEqual(await violations(page), []);
 
