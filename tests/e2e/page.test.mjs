@@ -60,6 +60,15 @@ test('the window does not wait for the engine: what is typed meanwhile is carrie
   assert.equal(asked, 1, 'the engine comes once');
 });
 
+test('endless recursion in jq and awk ends with an error, and the engine keeps running', async (t) => {
+  const { page, errors } = await open(t);
+  const filters = ['f', '[f]', '"\\(f)"', 'reduce (1, 2) as $x (0; f)', '.[0] |= f'];
+  const commands = [...filters.map((body) => `jq -n '[] | def f: ${body}; f'`), "awk 'function f(n) { return f(n + 1) + 1 } BEGIN { f(1) }'"];
+  await enter(page, 1, `echo refused: $({ ${commands.join('; ')}; } 2>&1 | grep -c 'recursion limit')`);
+  await sees(page, 1, `refused: ${commands.length}`);
+  assert.deepEqual(errors, []);
+});
+
 for (const [name, viewport] of Object.entries({ wide: WIDE, narrow: NARROW })) {
   for (const colorScheme of ['light', 'dark']) {
     test(`no accessibility violation, ${name}, ${colorScheme}`, (name === 'wide') === (colorScheme === 'light') ? {} : ONLY_WHOLE, async (t) => {
