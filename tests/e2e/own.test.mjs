@@ -7,7 +7,7 @@ import { gzipSync } from 'node:zlib';
 import { dockButton, mainMenu, stepMenu } from './controls.mjs';
 import { learn } from './learner.mjs';
 import { retry } from './retry.mjs';
-import { ONLY_WHOLE, WHOLE, looks, open, shot, site, useSite, violations } from './site.mjs';
+import { ONLY_RELEASE, ONLY_WHOLE, WHOLE, looks, open, shot, site, useSite, violations } from './site.mjs';
 import { SERVER, hasBrokers, idle, sees, type } from './terminal.mjs';
 
 useSite();
@@ -41,7 +41,7 @@ async function drop(page, name, bytes) {
 }
 
 for (const [name, options] of looks(LOOKS, 'laptop')) {
-  test(`a lesson is written, checked and shared, and another browser finishes it, ${name}`, async (t) => {
+  test(`a lesson is written, checked and shared, and another browser finishes it, ${name}`, ONLY_RELEASE, async (t) => {
     const { page, errors } = await openEditor(t, options);
     await openFile(page, TEMPLATE.replace('records tickets >= 1', 'records tickets >= 2'));
     await press(page, 'Check');
@@ -268,7 +268,7 @@ test('an embedding page fetches a lesson file, also where the frame has no stora
 });
 
 for (const [name, options] of looks(LOOKS, 'laptop')) {
-  test(`a class leads through its lessons, and its summary has the results, ${name}`, async (t) => {
+  test(`a class leads through its lessons, and its summary has the results, ${name}`, ONLY_RELEASE, async (t) => {
     const { page, errors } = await openEditor(t, options);
     await openFile(page, TEMPLATE);
     await page.getByRole('link', { name: 'Make a class' }).click();

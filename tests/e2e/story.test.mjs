@@ -25,7 +25,7 @@ const HANDS = {
 
 const writes = (acks) => `echo two euros | kafka-console-producer.sh ${SERVER} --topic tips --request-required-acks ${acks} --message-send-max-retries 100; echo told`;
 
-// CI covers the same features in `run.test.mjs` and `why.test.mjs`.
+// `e2e-release` covers the same features in `run.test.mjs` and `why.test.mjs`.
 for (const [by, hand] of Object.entries(HANDS)) {
   test(`a record is lost, kept in a second run, and shared, by ${by}`, ONLY_WHOLE, async (t) => {
     const { page, errors } = await open(t, { path: '#/sandbox' });

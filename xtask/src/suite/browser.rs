@@ -1,5 +1,5 @@
 //! The tests that run in a browser.
-use std::process::Command;
+use std::{fs, process::Command};
 
 use super::needs::{self, Need};
 use crate::{
@@ -13,6 +13,10 @@ use crate::{
 const WHOLE_COURSE_TIMEOUT: &str = "--test-timeout=7200000";
 /// The storyboard of the pages that are not lessons, which include those of `ottla serve`.
 const PAGES: &str = "pages";
+/// The test files that the `e2e` stage leaves to `e2e-release`, so that CI ends in time on a slow machine.
+const FEATURE_FILES: &str = "challenge-list clean-urls compose console-serve-services embed exercises experiment home lesson live \
+    moments offline puzzles recovery scenes screen security services starts steps storyboard streams time translated typing verdicts \
+    why xray";
 
 /// Builds the site and runs the end-to-end tests in `files`, or all of them.
 pub(crate) fn end_to_end_command(profile: Profile, files: &[&str]) -> Result<()> {
@@ -65,8 +69,23 @@ pub(super) fn wasm() -> Result<()> {
     run("wasm tests", &mut command)
 }
 
-pub(super) fn end_to_end(profile: Profile) -> Result<()> {
-    run("end-to-end tests", &mut npm_test(profile))
+pub(super) fn end_to_end_core() -> Result<()> {
+    run("end-to-end tests", npm_test(Profile::Page).args(core_files()?))
+}
+
+fn core_files() -> Result<Vec<String>> {
+    let mut files = Vec::new();
+    for entry in fs::read_dir(setup::end_to_end_dir())? {
+        let file = entry?.file_name().display().to_string();
+        if file.strip_suffix(".test.mjs").is_some_and(|name| FEATURE_FILES.split(' ').all(|other| other != name)) {
+            files.push(file);
+        }
+    }
+    Ok(files)
+}
+
+pub(super) fn end_to_end_on_release() -> Result<()> {
+    run("end-to-end tests", &mut npm_test(Profile::Release))
 }
 
 pub(super) fn end_to_end_in_full() -> Result<()> {
@@ -78,4 +97,18 @@ fn npm_test(profile: Profile) -> Command {
     npm.args(["test", "--"]).env("DIST", site::dist()).current_dir(setup::end_to_end_dir());
     npm.envs((profile == Profile::Release).then_some(("RELEASE", "yes")));
     npm
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_core_has_every_test_file_but_those_of_the_features() {
+        let core = core_files().unwrap();
+        for file in FEATURE_FILES.split(' ').map(|name| format!("{name}.test.mjs")) {
+            assert!(setup::end_to_end_dir().join(&file).is_file() && !core.contains(&file), "{file}");
+        }
+        assert!(core.contains(&"storage.test.mjs".to_owned()) && !core.contains(&"site.mjs".to_owned()));
+    }
 }

@@ -5,9 +5,7 @@ use super::{Stage, browser, needs::Need::*, platforms, verdicts};
 use crate::{
     clients, examples, package,
     process::{Result, WASM, cargo, executable, root, run},
-    scripts, setup,
-    site::{self, Profile},
-    tidy,
+    scripts, setup, site, tidy,
 };
 
 /// The stages of `.ci/run`.
@@ -54,9 +52,9 @@ pub(super) const CI: &[Stage] = &[
     },
     Stage {
         name: "e2e",
-        about: "The main end-to-end tests, on the development site without Python",
+        about: "The end-to-end tests of stored data and of the page's basics, on the development site",
         needs: &[Chromium, NodePackages, Clients, Binary, DevelopmentSite],
-        check: || browser::end_to_end(Profile::Page),
+        check: browser::end_to_end_core,
     },
 ];
 
@@ -72,7 +70,7 @@ pub(super) const SLOW: &[Stage] = &[
         name: "e2e-release",
         about: "The main end-to-end tests on the release site, with those of Python and of the download's size",
         needs: &[Chromium, NodePackages, Clients, Binary, Site],
-        check: || browser::end_to_end(Profile::Release),
+        check: browser::end_to_end_on_release,
     },
     Stage {
         name: "e2e-all",
