@@ -529,10 +529,14 @@ test('the run is offered as a file', async (t) => {
   assert.equal((await download).suggestedFilename(), 'ottla-first-records.json');
 });
 
-test('an engine that dies is started again, and given up when it keeps dying', async (t) => {
+/** Makes every worker that starts from now on crash at its first message. */
+function breakEngine(page) {
   const dying = `postMessage('"Ready"'); onmessage = () => { throw new Error('index out of bounds'); };`;
-  const prepare = (page) => page.route('**/worker-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: dying }));
-  const { page } = await open(t, { ready: false, prepare });
+  return page.route('**/worker-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: dying }));
+}
+
+test('an engine that dies is started again, and given up when it keeps dying', async (t) => {
+  const { page } = await open(t, { ready: false, prepare: breakEngine });
   await page.getByText(/Error: .*index out of bounds/).first().waitFor();
   await page.getByRole('button', { name: 'Restart engine' }).waitFor();
   await page.locator('html[data-engine="stopped"]').waitFor({ state: 'attached' });
@@ -546,8 +550,7 @@ test('a stopped engine does not show the saved labs that an earlier one listed',
   await page.locator('.kept-labs li').waitFor();
   await page.keyboard.press('Escape');
 
-  const dying = `postMessage('"Ready"'); onmessage = () => { throw new Error('index out of bounds'); };`;
-  await page.route('**/worker-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: dying }));
+  await breakEngine(page);
   await page.workers()[0].evaluate(() => { setTimeout(() => { throw new Error('index out of bounds'); }); });
   await page.getByRole('button', { name: 'Restart engine' }).waitFor();
   await page.getByRole('group', { name: 'Saved labs' }).waitFor();

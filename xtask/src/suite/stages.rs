@@ -53,7 +53,7 @@ pub(super) const CI: &[Stage] = &[
     Stage {
         name: "e2e",
         about: "The end-to-end tests of stored data and of the page's basics, on the development site",
-        needs: &[Chromium, NodePackages, Clients, Binary, DevelopmentSite],
+        needs: &[Chromium, NodePackages, Binary, DevelopmentSite],
         check: browser::end_to_end_core,
     },
 ];
