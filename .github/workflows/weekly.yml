@@ -16,7 +16,7 @@ jobs:
         # The stages of one job share a build.
         include:
           - stages: e2e-all
-          - stages: lessons-all own-lessons moments-all causes-all verdicts
+          - stages: lessons-all own-lessons moments-all properties causes-all verdicts
           - stages: simulation-all simulation-streams simulation-connect mutations
           - stages: export solutions examples-all streams-samples streams-oracle kills
           - stages: exercises exercises-all own-machine applications

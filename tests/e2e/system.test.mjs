@@ -49,7 +49,7 @@ for (const [name, options] of looks(LOOKS, 'phone')) {
     await page.getByRole('heading', { name: /\d of 15 failures lose records/ }).waitFor({ timeout: TABLE_MS });
     assert.equal(await cell(page, 'none', 'lost').innerText(), '0');
     assert.match(await cell(page, 'throws', 'lost').innerText(), /[1-9]/);
-    await page.getByText(/\d+ lost\. Broker \d still took itself for the leader/).waitFor();
+    await page.getByText(/\d+ lost\. A broker still took itself for the leader/).waitFor();
     await shot(page, `system-${name}`);
     assert.deepEqual(await violations(page), []);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), true);

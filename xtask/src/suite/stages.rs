@@ -102,6 +102,17 @@ pub(super) const SLOW: &[Stage] = &[
         },
     },
     Stage {
+        name: "properties",
+        about: "The counts and the causes of 150 random runs each",
+        needs: &[],
+        check: || {
+            run(
+                "properties",
+                cargo(&["test", "--workspace", "--locked", "_properties::"]).env("OTTLA_PROPERTY_RUNS", "150"),
+            )
+        },
+    },
+    Stage {
         name: "causes-all",
         about: "Why? names every cause of the hard incidents",
         needs: &[],

@@ -26,7 +26,7 @@ const BANS: &[Ban] = &[
     },
     Ban { from: &["kafkatools", "python"], on: &["bash"], reason: "only the shell crate joins bash and the programs" },
     Ban {
-        from: &["view", "interpreter", "monty", "schema", "compose", "lesson-format", "scene"],
+        from: &["view", "interpreter", "monty", "schema", "compose", "lesson-format", "scene", "causes"],
         on: &["world", "kafka", "command", "http", "java", "services", "terminal", "lab"],
         reason: "this crate works without the engine",
     },

@@ -91,5 +91,7 @@ mod uploads;
 mod views;
 #[path = "why.rs"]
 mod why;
+#[path = "why_properties.rs"]
+mod why_properties;
 #[path = "xray.rs"]
 mod xray;

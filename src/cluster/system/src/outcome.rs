@@ -14,6 +14,9 @@ use serde::Serialize;
 /// How often Why? is asked about a backlog, and from how many seconds' records on.
 const BACKLOG_EVERY_S: usize = 5;
 const BACKLOG_S: u64 = 2;
+/// The causes of a backlog that nothing blocks.
+const PACES: [Diagnosis; 5] =
+    [Diagnosis::Working, Diagnosis::CatchingUp, Diagnosis::AfterOutage, Diagnosis::TooSlow, Diagnosis::HotPartition];
 
 /// How a run ended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -122,10 +125,7 @@ impl Observations {
         let is_due = stage.per_second.len().is_multiple_of(BACKLOG_EVERY_S);
         if is_due && stage.counts().counts[CountKind::Waiting] > stage.system.simulated_rate() * BACKLOG_S {
             // A failure changes the group's pace, which is therefore not the cause.
-            let is_pace = |it: &Finding| {
-                matches!(it.diagnosis, Diagnosis::CatchingUp | Diagnosis::TooSlow | Diagnosis::HotPartition)
-            };
-            self.backlogs.extend(backlog(stage).find(|finding| !is_pace(finding)));
+            self.backlogs.extend(backlog(stage).find(|finding| !PACES.contains(&finding.diagnosis)));
         }
     }
 
@@ -177,7 +177,7 @@ impl Outcome {
             (Column::Idle, idle.first().and_then(|pid| lab.why(&Symptom::Idle(*pid))).unwrap_or_default().findings),
         ];
         let reason = |column, Finding { diagnosis, records, text, advice }| {
-            let (lesson, remedy) = remedies::find(system, column, diagnosis);
+            let (lesson, remedy) = (Diagnosis::lesson(diagnosis), remedies::find(system, column, diagnosis));
             Reason { column, diagnosis, records: small(records), text, advice, lesson, remedy }
         };
         let says = format!("{}.", failure.title);

@@ -1,91 +1,104 @@
-//! For each cause, its lesson and the changes that are worth a run. The page offers a change only after it has helped in that run.
+//! Turns a cause's fix into changes of a description. The page offers them only after they have helped in a run.
 
 use crate::{
-    description::{Part, System, Values},
+    description::{LIBRDKAFKA, Part, SPRING, System, Values},
     outcome::Column,
 };
-use ottla_view::Diagnosis;
+use ottla_causes::{Change, Client, Diagnosis, Practice, Scope, Value};
+use ottla_kafkatools::librdkafka;
 
 /// Longer than the longest failure.
-const PATIENT_TIMEOUT_MS: &str = "600000";
+const PATIENT_TIMEOUT_MS: u64 = 600_000;
+/// By how much a setting is raised or lowered if the system suggests no value.
+const FACTOR: u64 = 10;
 
-type Changes = Vec<(&'static str, String)>;
-
-fn changes(pairs: &[(&'static str, &str)]) -> Changes {
-    pairs.iter().map(|(key, value)| (*key, (*value).to_owned())).collect()
+/// The changes against a cause that the system does not have yet.
+pub(crate) fn find(system: &System, column: Column, diagnosis: Diagnosis) -> Values {
+    let own = missing(system, fix(system, diagnosis));
+    // Without a change that removes the cause, the system can still tolerate it.
+    match column {
+        _ if !own.is_empty() => own,
+        Column::Twice => missing(system, practise(system, Practice::Idempotent)),
+        Column::Refused => missing(system, fix(system, Diagnosis::DeliveryTimeout)),
+        _ => own,
+    }
 }
 
-/// The lesson about a cause, and the changes that the system does not have yet.
-pub(crate) fn find(system: &System, column: Column, diagnosis: Diagnosis) -> (Option<&'static str>, Values) {
-    use Diagnosis as D;
-    let is_loss = column == Column::Lost;
-    let (lesson, mut wanted) = match diagnosis {
-        D::AcksOne | D::AcksZero | D::StaleLeader | D::SilentRejection => ("acks", durable(system)),
-        D::Unflushed => ("min-isr", durable(system)),
-        D::UncleanElection => ("unclean", durable(system)),
-        D::ProducerRetry => ("idempotence", idempotent_producer()),
-        D::NewPartition => ("more-partitions", changes(&[("consumer.auto.offset.reset", "earliest")])),
-        D::NotCommitted | D::OutOfRange | D::StartedAtEnd if is_loss => {
-            ("reset-policy", changes(&[("consumer.auto.offset.reset", "earliest")]))
+/// What differs from the system, if the system can run with it.
+fn missing(system: &System, mut wanted: Values) -> Values {
+    wanted
+        .retain(|key, value| if value.is_empty() { system.values.contains_key(key) } else { system.get(key) != value });
+    if system.with(&wanted).problems().is_empty() { wanted } else { Values::new() }
+}
+
+fn fix(system: &System, diagnosis: Diagnosis) -> Values {
+    let mut values = Values::new();
+    let parts = [
+        (Scope::Producer, Part::Producer),
+        (Scope::Consumer, Part::Consumer),
+        (Scope::Topic, Part::Topic),
+        (Scope::Broker, Part::Cluster),
+    ];
+    for (scope, part) in parts {
+        let client = match system.get(&part.key("client")) {
+            LIBRDKAFKA => Client::Librdkafka,
+            SPRING => Client::Spring,
+            _ => Client::Java,
+        };
+        let fix = diagnosis.fix(client);
+        for change in fix.changes.iter().filter(|change| change.scope == scope) {
+            values.extend(aliases(system, part, change.name).map(|key| (key, String::new())));
+            values.insert(part.key(change.name), value(system, part, change));
         }
-        D::CommittedEarly if system.is_librdkafka(Part::Consumer) && system.get("consumer.commit") == "auto" => {
-            ("python-offsets", changes(&[("consumer.enable.auto.offset.store", "false")]))
+        if let Some(practice) = fix.practice {
+            values.extend(practise(system, practice));
         }
-        D::CommittedEarly => ("at-most-once", changes(&[("consumer.commit", "after")])),
-        D::AttemptsExhausted => ("dead-letters", changes(&[("consumer.errors", "retry")])),
-        D::PollTimeout => ("slow-poll", shorter_polls(system)),
-        D::TooSlow | D::HotPartition => ("lag", more_consumers(system)),
-        D::SpareMember => ("groups", Changes::new()),
-        D::AwaitsSession => ("heartbeats", Changes::new()),
-        D::Retention => ("retention", Changes::new()),
-        _ if column == Column::Twice => ("idempotent-consumer", changes(&[("consumer.repeats", "ignored")])),
-        D::MinIsr if column == Column::Refused => ("min-isr", patient_producer()),
-        _ if column == Column::Refused => ("retries", patient_producer()),
-        _ => return (None, Values::new()),
+    }
+    values
+}
+
+/// The keys under which the system has one of librdkafka's properties, which can have several names.
+fn aliases(system: &System, part: Part, name: &str) -> impl Iterator<Item = String> {
+    let canonical = |name: &str| librdkafka::property(name).map(|property| property.name);
+    let own = canonical(name).filter(|_| system.is_librdkafka(part));
+    system
+        .settings(part)
+        .filter(move |(other, _)| own.is_some() && canonical(other) == own)
+        .map(move |(name, _)| part.key(name))
+}
+
+fn value(system: &System, part: Part, change: &Change) -> String {
+    let present = system.number(&part.key(change.name));
+    // As many records as take half of `max.poll.interval.ms`.
+    let fitting_poll = system.number("consumer.max.poll.interval.ms") / 2 / system.number("consumer.work-ms").max(1);
+    let number = match (change.value, change.name) {
+        (Value::Unset, _) => return String::new(),
+        (Value::Is(text), _) => match text.parse() {
+            Ok(least) => present.max(least),
+            Err(_) => return text.to_owned(),
+        },
+        (Value::Higher, "delivery.timeout.ms") => present.max(PATIENT_TIMEOUT_MS),
+        (Value::Higher, _) => present.saturating_mul(FACTOR),
+        (Value::Lower, "max.poll.records") if fitting_poll < present => fitting_poll,
+        (Value::Lower, _) => present / FACTOR,
     };
-    wanted.retain(
-        |(key, value)| if value.is_empty() { system.values.contains_key(*key) } else { system.get(key) != value },
-    );
-    let remedy = wanted.into_iter().map(|(key, value)| (key.to_owned(), value)).collect();
-    (Some(lesson), Some(remedy).filter(|it| system.with(it).problems().is_empty()).unwrap_or_default())
+    number.max(1).to_string()
 }
 
-fn at_least(system: &System, key: &'static str, min: u64) -> (&'static str, String) {
-    (key, system.number(key).max(min).to_string())
-}
-
-fn durable(system: &System) -> Changes {
-    let mut all = changes(&[("producer.acks", "all"), ("topic.unclean.leader.election.enable", "false")]);
-    all.extend(
-        [("topic.min.insync.replicas", 2), ("topic.replicas", 3), ("cluster.brokers", 3)]
-            .map(|(key, min)| at_least(system, key, min)),
-    );
-    all
-}
-
-fn idempotent_producer() -> Changes {
-    let limits = ["producer.retries", "producer.max.in.flight.requests.per.connection", "producer.max.in.flight"];
-    changes(
-        &[&[("producer.acks", "all"), ("producer.enable.idempotence", "true")][..], &limits.map(|key| (key, ""))]
-            .concat(),
-    )
-}
-
-fn patient_producer() -> Changes {
-    let limits = ["producer.retries", "producer.message.send.max.retries", "producer.message.timeout.ms"];
-    changes(&[&[("producer.delivery.timeout.ms", PATIENT_TIMEOUT_MS)][..], &limits.map(|key| (key, ""))].concat())
-}
-
-/// As many records as take half of `max.poll.interval.ms`.
-fn shorter_polls(system: &System) -> Changes {
-    let records = system.number("consumer.max.poll.interval.ms") / 2 / system.number("consumer.work-ms").max(1);
-    vec![("consumer.max.poll.records", records.clamp(1, system.number("consumer.max.poll.records").max(1)).to_string())]
-}
-
-/// Enough consumers to be busy for two thirds of the time, with an equal number of partitions each.
-fn more_consumers(system: &System) -> Changes {
-    let needed = (system.number("producer.rate") * system.number("consumer.work-ms") * 3).div_ceil(2000);
-    let instances = needed.max(system.number("consumer.instances"));
-    let partitions = system.number("topic.partitions").next_multiple_of(instances);
-    vec![("consumer.instances", instances.to_string()), ("topic.partitions", partitions.to_string())]
+fn practise(system: &System, practice: Practice) -> Values {
+    let at_least = |key: &str, least: u64| (key.to_owned(), system.number(key).max(least).to_string());
+    let choose = |key: &str, value: &str| Values::from([(key.to_owned(), value.to_owned())]);
+    match practice {
+        Practice::ThreeReplicas => Values::from([at_least("topic.replicas", 3), at_least("cluster.brokers", 3)]),
+        Practice::CommitAfterWork => choose("consumer.commit", "after"),
+        Practice::RetryForever => choose("consumer.errors", "retry"),
+        Practice::Idempotent => choose("consumer.repeats", "ignored"),
+        // Enough consumers to be busy for two thirds of the time, with an equal number of partitions each.
+        Practice::MoreConsumers => {
+            let needed = (system.number("producer.rate") * system.number("consumer.work-ms") * 3).div_ceil(2000);
+            let instances = needed.max(system.number("consumer.instances"));
+            let partitions = system.number("topic.partitions").next_multiple_of(instances);
+            Values::from([at_least("consumer.instances", instances), at_least("topic.partitions", partitions)])
+        }
+    }
 }

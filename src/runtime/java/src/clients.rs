@@ -1,6 +1,18 @@
 //! The Kafka clients inside a process, which the lab inspects.
 
 use ottla_client::{Admin, Consumer, Producer, ShareConsumer};
+use ottla_world::Time;
+
+/// The client library that a program stands for.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[allow(missing_docs, reason = "these are the libraries' names")]
+pub enum Library {
+    #[default]
+    Java,
+    Spring,
+    Librdkafka,
+    KafkaPython,
+}
 
 /// A program's Kafka clients and the topics that it uses.
 #[derive(Clone, Copy, Debug, Default)]
@@ -17,6 +29,12 @@ pub struct Clients<'a> {
     pub source: Option<&'a str>,
     /// The topic to produce to, even before the first send.
     pub target: Option<&'a str>,
+    /// The library of its producer and consumer.
+    pub library: Library,
+    /// The producer's `partitioner`, if it is librdkafka's.
+    pub partitioner: Option<&'static str>,
+    /// Since when the service that the program calls for each record has not responded.
+    pub awaits_service_since: Option<Time>,
 }
 
 impl<'a> Clients<'a> {

@@ -28,7 +28,7 @@ mod messages {
     include!(concat!(env!("OUT_DIR"), "/messages.rs"));
 }
 
-pub use clients::Clients;
+pub use clients::{Clients, Library};
 pub use date_format::format_date;
 pub use date_parse::parse_date;
 pub use diagnostic::{Cause, Diagnostic, Diagnostics};

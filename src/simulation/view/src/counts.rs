@@ -73,6 +73,8 @@ pub struct CountRow {
     pub read_per_s: u64,
     /// Whether records have lately been sent too fast to follow them one by one.
     pub is_busy: bool,
+    /// The counts that show no harm, but for which Why? has a warning.
+    pub warnings: Vec<CountKind>,
 }
 
 /// A record behind a count.

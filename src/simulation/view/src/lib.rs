@@ -11,7 +11,6 @@ mod compact_json;
 pub mod connect;
 mod contents;
 mod counts;
-mod diagnosis;
 pub mod envelope;
 mod event;
 mod fault_test;
@@ -54,7 +53,6 @@ pub use cluster::{
 pub use command_detection::is_command;
 pub use contents::{RunContents, RunFile};
 pub use counts::{CountKind, CountRow, CountedRecord, Counts, Reader};
-pub use diagnosis::Diagnosis;
 pub use event::{
     Change, ClientEvent, EventKind, Fault, FaultKind, MissedDeadline, PartitionChange, QuorumRole, Reason,
     SecurityEvent, ServiceEvent, StreamsEvent,
@@ -75,6 +73,7 @@ pub use load::Load;
 pub use manual::{ManualExample, ManualOption, ManualPage, ManualSection};
 pub use networks::{AddressRow, AddressStatus, ClientRoute, ContainerCard, ListenerRow, NetworkView};
 pub use opaque::Opaque;
+pub use ottla_causes::Diagnosis;
 pub use prediction::ClusterState;
 pub use programs::{ActorCard, ExitedProgram};
 pub use run::{

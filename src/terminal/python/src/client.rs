@@ -208,10 +208,13 @@ impl ClientTable {
 
     /// The first client of each kind.
     pub(crate) fn view(&self) -> Clients<'_> {
-        let mut view = Clients::default();
+        let mut view = Clients { library: ottla_java::Library::Librdkafka, ..Clients::default() };
         for client in self.open.values() {
             match &client.kind {
-                Kind::Producer(producer) => view.producer = view.producer.or(Some(producer.client())),
+                Kind::Producer(producer) => {
+                    view.producer.get_or_insert(producer.client());
+                    view.partitioner.get_or_insert(producer.partitioner());
+                }
                 Kind::Consumer(consumer) => view.consumer = view.consumer.or(consumer.client()),
                 Kind::Admin(admin) => view.admin = view.admin.or(Some(admin.client())),
             }

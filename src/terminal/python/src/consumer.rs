@@ -2,8 +2,11 @@
 
 mod assignment;
 mod convert;
+mod marks;
 mod offsets;
 mod poll;
+
+pub use marks::OffsetMarked;
 
 use crate::call::{Exception, Progress, Request};
 use crate::config::{Config, client_config_error};
@@ -24,6 +27,7 @@ pub(crate) struct PyConsumer {
     resets_to_beginning: bool,
     /// Whether an asynchronous `commit()` has yet to read the stored offsets.
     has_late_commit: bool,
+    marks: marks::Marks,
 }
 
 impl PyConsumer {
@@ -34,6 +38,7 @@ impl PyConsumer {
             group: config.text("group.id").unwrap_or_default().to_owned(),
             resets_to_beginning: config.text("auto.offset.reset") == Some("smallest"),
             has_late_commit: false,
+            marks: marks::Marks::default(),
         })
     }
 
@@ -68,7 +73,7 @@ impl PyConsumer {
             "pause" | "resume" => self.pause(cx, request),
             "position" => self.position(request),
             "commit" => self.commit(cx, request),
-            "store_offsets" => self.store_offsets(request),
+            "store_offsets" => self.store_offsets(cx, request),
             "committed" => self.committed(cx, request),
             "get_watermark_offsets" => self.watermark_offsets(cx, request),
             "offsets_for_times" => self.offsets_for_times(cx, request),

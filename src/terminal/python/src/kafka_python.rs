@@ -172,6 +172,9 @@ impl KafkaPython {
 
     /// Adds the first client of each kind that `view` lacks.
     pub(crate) fn extend_view<'a>(&'a self, mut view: Clients<'a>) -> Clients<'a> {
+        if view.producer.is_none() && view.consumer.is_none() {
+            view.library = ottla_java::Library::KafkaPython;
+        }
         view.producer = view.producer.or(self.producers.values().next().map(KafkaProducer::client));
         view.consumer = view.consumer.or(self.consumers.values().next().map(|consumer| consumer.client().inner()));
         view

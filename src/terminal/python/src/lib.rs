@@ -28,6 +28,7 @@ mod system;
 mod values;
 
 pub use command::PYTHON;
+pub use consumer::OffsetMarked;
 pub use pacing::PROCESSING_VARIABLE;
 pub use status::{Blocked, CallRecord, Ending, Exited, Outcome, Position, Status};
 

@@ -53,6 +53,11 @@ impl PyProducer {
         &self.client
     }
 
+    /// The name of its `partitioner`.
+    pub(crate) fn partitioner(&self) -> &'static str {
+        self.queue.limits.partitioner.name()
+    }
+
     /// Removes and returns the latest connections that failed.
     pub(crate) fn take_connection_failures(&mut self) -> Vec<ConnectionFailure> {
         self.client.take_connection_failures()

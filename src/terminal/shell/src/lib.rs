@@ -15,10 +15,10 @@ pub use ottla_bash::{
     edited_file, flags_of, lang,
 };
 pub use ottla_command::{files, getopt, host_output, script};
-pub use ottla_java::{Cause, Clients, Diagnostic, Diagnostics, JavaProcess, parse_properties, stack_trace};
+pub use ottla_java::{Cause, Clients, Diagnostic, Diagnostics, JavaProcess, Library, parse_properties, stack_trace};
 pub use ottla_kafkatools::{
     Document, Documents, Entry, Index, LedgerServer, OrderLedger, SERVICES, SearchServer, ServiceEvent, ServiceFact,
-    StartupProblem, jmx, validate_server,
+    StartupProblem, jmx, librdkafka::Partitioner, validate_server,
 };
 pub use ottla_python as python;
 pub use program::{CommandInfo, CommandKind};

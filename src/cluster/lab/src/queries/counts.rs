@@ -20,6 +20,9 @@ impl Lab {
             rows.extend(readers.filter_map(|reader| self.count(topic, reader)));
         }
         rows.retain(|row| row.counts[CountKind::Sent] > 0 || row.reader.is_some());
+        for row in &mut rows {
+            row.warnings = self.warned_counts(&row.topic, row.reader.as_ref());
+        }
         rows
     }
 

@@ -21,7 +21,7 @@ fn each_loss_has_its_cause_and_a_remedy_that_ends_it() {
         (
             "consumer.client=librdkafka&consumer.work-ms=1",
             "kill-at-work",
-            Diagnosis::CommittedEarly,
+            Diagnosis::StoredEarly,
             "consumer.enable.auto.offset.store=false",
         ),
         ("consumer.commit=before", "kill-committed", Diagnosis::CommittedEarly, "consumer.commit=after"),
@@ -178,21 +178,30 @@ fn an_address_cannot_carry_a_secret_or_a_command() {
 }
 
 #[test]
-fn every_remedy_names_a_lesson_that_exists() {
-    let source = include_str!("../remedies.rs");
-    let lessons = Vec::from_iter(
-        source
-            .split("(\"")
-            .skip(1)
-            .filter_map(|rest| rest.split_once("\", "))
-            .map(|(id, _)| id)
-            .filter(|id| !id.contains('.')),
-    );
-    assert!(lessons.contains(&remedies::find(&system(""), Column::Lost, Diagnosis::AcksOne).0.unwrap()));
-    for id in lessons {
-        assert!(
-            std::path::Path::new(&format!("{}/../../../lessons/{id}.md", env!("CARGO_MANIFEST_DIR"))).exists(),
-            "{id}"
-        );
+fn a_remedy_has_the_settings_of_its_client() {
+    for (settings, column, diagnosis, remedy) in [
+        (
+            "producer.client=librdkafka&producer.max.in.flight=9&producer.message.send.max.retries=0",
+            Column::Twice,
+            Diagnosis::ProducerRetry,
+            "producer.enable.idempotence=true&producer.max.in.flight=&producer.message.send.max.retries=",
+        ),
+        ("producer.acks=1", Column::Twice, Diagnosis::ProducerRetry, "producer.acks=all"),
+        ("consumer.client=librdkafka", Column::Twice, Diagnosis::PollTimeout, "consumer.max.poll.interval.ms=3000000"),
+        ("topic.min.insync.replicas=3&producer.acks=1", Column::Lost, Diagnosis::AcksOne, "producer.acks=all"),
+        ("", Column::Refused, Diagnosis::Leaderless, "producer.delivery.timeout.ms=600000"),
+        ("", Column::Twice, Diagnosis::NotCommitted, "consumer.repeats=ignored"),
+    ] {
+        assert_eq!(query(&remedies::find(&system(settings), column, diagnosis)), remedy, "{settings}");
+    }
+}
+
+#[test]
+fn a_slow_recovery_is_not_called_too_slow() {
+    for timing in 0..2 {
+        let failure = crate::FAILURES.iter().find(|failure| failure.id == "redeploy").unwrap();
+        let outcome =
+            crate::Runner::default().run(&system("consumer.client=spring&consumer.work-ms=130"), failure, timing);
+        assert_eq!(outcome.ending, Ending::CaughtUp, "{timing}: {:?}", outcome.reasons);
     }
 }

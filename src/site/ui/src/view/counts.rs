@@ -35,7 +35,8 @@ fn numbers(row: &CountRow, dispatch: Option<&Callback<Action>>) -> Html {
         let content = html! { <><b>{ number(count) }</b>{ " " }{ label }</> };
         let Some(dispatch) = dispatch else { return html! { <span {class} title={about}>{ content }</span> } };
         let question = Inspected::Why(Symptom::Count(row.topic.clone(), row.reader.clone(), kind), None);
-        let has_question = is_harm || kind == CountKind::Waiting && row.reader.is_some();
+        let has_question =
+            is_harm || row.warnings.contains(&kind) || kind == CountKind::Waiting && row.reader.is_some();
         html! {
             <button type="button" key={kind as usize} {class} data-count={format!("{kind:?}")} title={about} onclick={dispatch.reform(move |_| Action::Inspect(Some(question.clone())))}>
                 { content }if has_question { <span class={classes!("count-why", (count == 0).then_some("is-unused"))}>{ " \u{b7} " }{ msg!(why_button) }</span> }

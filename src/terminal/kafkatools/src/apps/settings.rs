@@ -7,7 +7,7 @@ use crate::{
     messages::msg,
 };
 use ottla_java::{
-    Tool,
+    Library, Tool,
     options::{Kind, OptionSpec, Parsed, required_arg},
     parse_properties,
 };
@@ -20,20 +20,10 @@ use std::collections::BTreeMap;
 /// `--client`.
 pub(super) const CLIENT: OptionSpec = required_arg("client", Kind::String, "java|spring|librdkafka", msg!(app_client));
 
-/// A client library whose defaults and behaviour an application takes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Library {
-    Java,
-    Spring,
-    Librdkafka,
-}
-
-impl Library {
-    /// Reads `--client`. Without it, an application uses the Java client with defaults of its own.
-    pub(super) fn read(parsed: &Parsed) -> Result<Option<Library>, String> {
-        let choices = [("java", Library::Java), ("spring", Library::Spring), ("librdkafka", Library::Librdkafka)];
-        parsed.has("client").then(|| choice(parsed, "client", &choices)).transpose()
-    }
+/// Reads `--client`. Without it, an application uses the Java client with defaults of its own.
+pub(super) fn read_library(parsed: &Parsed) -> Result<Option<Library>, String> {
+    let choices = [("java", Library::Java), ("spring", Library::Spring), ("librdkafka", Library::Librdkafka)];
+    parsed.has("client").then(|| choice(parsed, "client", &choices)).transpose()
 }
 
 /// The properties supplied by the user.
@@ -59,7 +49,7 @@ impl ClientSettings {
         if parsed.has("bootstrap-server") || !properties.contains_key("bootstrap.servers") {
             properties.insert("bootstrap.servers".to_owned(), text(parsed, "bootstrap-server")?);
         }
-        let is_librdkafka = Library::read(parsed)? == Some(Library::Librdkafka);
+        let is_librdkafka = read_library(parsed)? == Some(Library::Librdkafka);
         match properties.keys().find(|name| !is_librdkafka && !is_known(name)) {
             Some(name) => Err(msg!(app_unknown_property, name)),
             None => Ok(ClientSettings(properties)),

@@ -14,6 +14,9 @@ impl PyConsumer {
         let is_asynchronous = request.args.flag(1);
         if request.is_new {
             let offsets = if *request.args.get(0) == Value::None { None } else { Some(convert::offsets(request)?) };
+            if let Some(offsets) = &offsets {
+                self.marks.mark(cx, offsets);
+            }
             if is_asynchronous && offsets.is_none() {
                 self.has_late_commit = true;
                 return Ok(Progress::Idle(Value::None));
@@ -42,9 +45,10 @@ impl PyConsumer {
     }
 
     /// `store_offsets(offsets)`.
-    pub(super) fn store_offsets(&mut self, request: &Request<'_>) -> Result<Progress, Exception> {
+    pub(super) fn store_offsets(&mut self, cx: &mut Context<'_>, request: &Request<'_>) -> Result<Progress, Exception> {
         let stored = self.client.store_offsets(convert::offsets(request)?);
         let stored = stored.map_err(|error| convert::failure("StoreOffsets failed", error))?;
+        self.marks.mark(cx, &stored);
         Ok(Progress::Done(Value::None, Outcome::Stored(convert::positions(&stored))))
     }
 

@@ -14,7 +14,11 @@ impl PyConsumer {
     /// `poll(timeout)`.
     pub(super) fn poll(&mut self, cx: &mut Context<'_>, request: &Request<'_>) -> Result<Progress, Exception> {
         let deadline = request.deadline(0)?;
-        Ok(self.receive(cx, 1, deadline, |mut messages| messages.pop().unwrap_or_default()))
+        let progress = self.receive(cx, 1, deadline, |mut messages| messages.pop().unwrap_or_default());
+        if let Progress::Done(_, Outcome::Received(records)) = &progress {
+            self.marks.polled(&records[0]);
+        }
+        Ok(progress)
     }
 
     /// `consume(num_messages, timeout)`.
@@ -76,6 +80,7 @@ impl PyConsumer {
                 Progress::Callback("on_commit", arguments, Outcome::Returned)
             }
             RdCallback::Rebalance(rebalance) => {
+                self.marks.clear();
                 let without_offset = |partition| PartitionOffset::new(partition, PartitionOffset::INVALID);
                 let partitions: Vec<PartitionOffset> = rebalance.partitions.iter().map(without_offset).collect();
                 let current: Vec<PartitionOffset> =

@@ -77,7 +77,7 @@ pub(super) struct BatchFailure {
 /// The records of one producer.
 #[derive(Clone, Debug)]
 pub(super) struct RecordQueue {
-    limits: Limits,
+    pub(super) limits: Limits,
     topics: BTreeMap<String, Topic>,
     /// The topics whose metadata librdkafka would already have.
     known: BTreeSet<String>,

@@ -5,9 +5,11 @@ use super::{HttpCall, PartitionKey};
 use ottla_client::{Consumer, Producer, ShareConsumer};
 use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_records::{Batch, Limits};
-use ottla_world::{HostId, Pid, Sink, Time, TraceEvent, World};
+use ottla_shell::{Library, Partitioner, python::OffsetMarked};
+use ottla_world::{Fault, HostId, Pid, Signal, Sink, Time, TraceEvent, World};
 use std::{
     collections::{BTreeMap, BTreeSet},
+    ops::Range,
     sync::Arc,
 };
 
@@ -47,8 +49,23 @@ pub struct Behavior {
     pub displayed: String,
     /// The beginning of what it wrote to pipes and files.
     pub redirected: String,
+    pub(crate) library: Library,
+    /// Its producer's partitioner, if that is librdkafka's.
+    pub(crate) partitioner: Option<Partitioner>,
+    /// When it was last suspended. The end is `Time::MAX` until it is resumed.
+    pub(crate) suspension: Option<Range<Time>>,
+    pub(crate) marks: Marks,
     inspections: u32,
     batch_crcs: OrderedSet<u32>,
+}
+
+/// The offsets that a program has stored or committed for single records.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Marks {
+    pub(crate) count: u64,
+    /// The number of records that it received, and that only a later record's offset covers.
+    pub(crate) passed_over: u64,
+    pub(crate) first_gap: Option<(Time, OffsetMarked)>,
 }
 
 /// The settings and topics of a client.
@@ -80,6 +97,8 @@ pub struct SentRecord {
     pub at: Time,
     /// The topic.
     pub topic: String,
+    /// The partition.
+    pub partition: i32,
     /// The beginning of its key.
     pub key: Option<String>,
     /// The beginning of its value.
@@ -93,6 +112,10 @@ pub(super) struct Behaviors(Arc<OrderedMap<Pid, Arc<Behavior>>>);
 impl Behaviors {
     pub(super) fn get(&self, pid: Pid) -> Option<&Behavior> {
         self.0.get(&pid).map(Arc::as_ref)
+    }
+
+    pub(super) fn all(&self) -> impl Iterator<Item = (Pid, &Behavior)> {
+        self.0.iter().map(|(pid, behavior)| (*pid, behavior.as_ref()))
     }
 
     /// Returns a program's entry if `will_change` holds for it. Otherwise the entry stays shared with checkpoints.
@@ -114,7 +137,34 @@ impl Behaviors {
                 self.record_http_response(*to, frame)
             }
             TraceEvent::Printed { pid, sink, data, .. } => self.record_output(*pid, sink, data),
+            TraceEvent::Signalled { at, pid, signal }
+            | TraceEvent::Fault { at, fault: Fault::Signal { pid, signal } } => self.record_signal(*at, *pid, *signal),
+            TraceEvent::Note { at, pid, note } => {
+                if let Some(mark) = note.fact() {
+                    self.record_mark(*at, *pid, mark);
+                }
+            }
             _ => {}
+        }
+    }
+
+    fn record_signal(&mut self, at: Time, pid: Pid, signal: Signal) {
+        let Some(behavior) = self.get_mut_if(pid, |_| matches!(signal, Signal::Stop | Signal::Continue)) else {
+            return;
+        };
+        match &mut behavior.suspension {
+            _ if signal == Signal::Stop => behavior.suspension = Some(at..Time::MAX),
+            Some(suspension) => suspension.end = suspension.end.min(at),
+            None => {}
+        }
+    }
+
+    fn record_mark(&mut self, at: Time, pid: Pid, mark: &OffsetMarked) {
+        let Some(Behavior { marks, .. }) = self.get_mut_if(pid, |_| true) else { return };
+        marks.count += 1;
+        marks.passed_over += mark.passed_over;
+        if mark.passed_over > 0 {
+            marks.first_gap.get_or_insert_with(|| (at, mark.clone()));
         }
     }
 
@@ -132,6 +182,10 @@ impl Behaviors {
         let Some(behavior) = self.get_mut_if(pid, |behavior| behavior.inspections < MAX_INSPECTIONS) else { return };
         behavior.inspections += 1;
         let Some(clients) = ottla_shell::clients_of(world, pid) else { return };
+        if clients.producer.is_some() || clients.consumer.is_some() {
+            behavior.library = clients.library;
+            behavior.partitioner = clients.partitioner.and_then(Partitioner::named).or(behavior.partitioner);
+        }
         let update =
             |setup: &mut Option<ClientSetup>, settings, configured: Option<&str>, used: Option<BTreeSet<&str>>| {
                 let Some(settings) = settings else { return };
@@ -198,7 +252,7 @@ impl Behaviors {
         }
     }
 
-    pub(super) fn record_produced(&mut self, at: Time, pid: Pid, topic: &str, batch: &Batch) {
+    pub(super) fn record_produced(&mut self, at: Time, pid: Pid, (topic, partition): (&str, i32), batch: &Batch) {
         // A retry has the CRC of its first attempt.
         let is_new =
             |behavior: &Behavior| behavior.sent.len() < MAX_ITEMS && !behavior.batch_crcs.contains(&batch.header.crc);
@@ -207,7 +261,7 @@ impl Behaviors {
         let text = |field: &[u8]| prefix(field, MAX_FIELD_BYTES);
         for record in batch.records(&mut Limits::default()).iter().flatten().take(MAX_ITEMS) {
             let (key, value) = (record.key.as_deref().map(text), record.value.as_deref().map(text));
-            behavior.sent.push(SentRecord { at, topic: topic.to_owned(), key, value });
+            behavior.sent.push(SentRecord { at, topic: topic.to_owned(), partition, key, value });
         }
     }
 

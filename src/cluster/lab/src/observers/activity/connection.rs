@@ -263,7 +263,7 @@ impl Activity {
                     {
                         for batch in Batches::new(records.clone()).map_while(Result::ok) {
                             self.ledger.record_sent(exchange, (&name, index), &batch.header, Some(&batch));
-                            self.behaviors.record_produced(at, pid, &name, &batch);
+                            self.behaviors.record_produced(at, pid, (&name, index), &batch);
                         }
                         pending.produced.push((name.clone(), index, records));
                     }

@@ -313,6 +313,11 @@ impl Activity {
         &self.errors_seen
     }
 
+    /// What each of the latest programs did.
+    pub(crate) fn behaviors(&self) -> impl Iterator<Item = (Pid, &Behavior)> {
+        self.behaviors.all()
+    }
+
     pub(crate) fn ledger(&self) -> &Ledger {
         &self.ledger
     }

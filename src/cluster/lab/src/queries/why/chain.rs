@@ -1,7 +1,10 @@
 //! Builds a chain of causes. Each event appears once, newest first, and a controller decision is reduced to the part
 //! that concerns the partition in question.
 
-use super::event_log::EventLog;
+use super::{
+    event_log::EventLog,
+    verdict::{Verdict, arrange},
+};
 use crate::{
     lab::Lab,
     machines::NodeKind,
@@ -9,10 +12,12 @@ use crate::{
     observers::{activity::PartitionKey, programs::terminal_of, security::Report},
     queries::security,
 };
+use ottla_causes::Client;
 use ottla_collections::StableSort;
+use ottla_shell::Library;
 use ottla_view::{
-    Cause, Change, ClientEvent, Diagnosis, EventKind, EventLine, Explanation, Fault, FaultKind, Finding,
-    PartitionChange, ServiceEvent,
+    Cause, Change, ClientEvent, Diagnosis, EventKind, EventLine, Explanation, Fault, FaultKind, PartitionChange,
+    ServiceEvent,
 };
 use ottla_world::{Pid, Time};
 
@@ -20,8 +25,6 @@ use ottla_world::{Pid, Time};
 const MAX_CAUSES: usize = 10;
 /// How many faults are listed if none is known to be the cause.
 const MAX_LISTED_FAULTS: usize = 3;
-/// How many findings of one diagnosis are listed in full. Further ones are added up.
-const MAX_VARIANTS: usize = 3;
 
 /// A chain of causes under construction.
 pub(super) struct Chain<'a> {
@@ -32,10 +35,10 @@ pub(super) struct Chain<'a> {
     /// A setting that would have prevented the problem.
     pub(super) suggestion: Option<&'static str>,
     events: Vec<EventLine>,
-    /// Each finding, after the key that tells it from others of its diagnosis.
-    findings: Vec<(String, Finding)>,
-    /// The number of records that are being explained.
-    pub(super) records: u64,
+    /// Each cause, with the number of records that it explains.
+    findings: Vec<(Verdict, u64)>,
+    /// What the history of each topic's backlog shows, which is the same for all its partitions.
+    pub(super) paces: Vec<(String, Verdict)>,
     /// How many of `events` belong to the findings so far.
     concluded: usize,
 }
@@ -49,7 +52,7 @@ impl<'a> Chain<'a> {
             suggestion: None,
             events: Vec::new(),
             findings: Vec::new(),
-            records: 0,
+            paces: Vec::new(),
             concluded: 0,
         }
     }
@@ -58,47 +61,70 @@ impl<'a> Chain<'a> {
         self.lab.now().as_micros()
     }
 
-    /// Names the cause that the events since the last finding show. The first line of `message` says what happened, and the
-    /// second what helps. A cause that is named again in the same words keeps its first events.
-    pub(super) fn conclude(&mut self, diagnosis: Diagnosis, message: impl AsRef<str>) -> Option<()> {
-        self.conclude_for(diagnosis, message.as_ref(), message.as_ref())
+    pub(super) fn is_empty(&self) -> bool {
+        self.events.is_empty() && self.findings.is_empty()
     }
 
-    /// The same for a message with a measurement or an example, which can vary although the cause is the same. Messages with
-    /// the same `key` are one finding, with the first one's text.
-    pub(super) fn conclude_for(&mut self, diagnosis: Diagnosis, key: &str, message: impl AsRef<str>) -> Option<()> {
-        match self.findings.iter_mut().find(|(other, finding)| finding.diagnosis == diagnosis && other == key) {
-            Some((_, known)) => {
-                known.records += self.records;
+    /// A cause whose advice is for a program's client library.
+    pub(super) fn verdict_for(&self, pid: Pid, diagnosis: Diagnosis) -> Verdict {
+        Verdict::new(diagnosis).for_client(self.client_of(pid))
+    }
+
+    pub(super) fn client_of(&self, pid: Pid) -> Client {
+        match self.lab.activity.behavior(pid).map(|behavior| behavior.library).unwrap_or_default() {
+            Library::Java => Client::Java,
+            Library::Spring => Client::Spring,
+            Library::Librdkafka => Client::Librdkafka,
+            Library::KafkaPython => Client::KafkaPython,
+        }
+    }
+
+    /// Names the cause that the events since the last finding show. A cause that is named again keeps its first events.
+    pub(super) fn conclude(&mut self, records: u64, verdict: Verdict) {
+        match self.findings.iter_mut().find(|(known, _)| known.is_same_cause(&verdict)) {
+            Some((_, total)) => {
+                *total += records;
                 self.events.truncate(self.concluded);
             }
-            None => {
-                let (text, advice) = message.as_ref().split_once('\n').unwrap_or((message.as_ref(), ""));
-                let finding = Finding { diagnosis, records: self.records, text: text.into(), advice: advice.into() };
-                self.findings.push((key.to_owned(), finding));
-            }
+            None => self.findings.push((verdict, records)),
         }
         self.concluded = self.events.len();
-        Some(())
     }
 
     /// Explains a number of records with `explain`. If that finds no cause, says so, and lists the latest faults up to `at`.
-    pub(super) fn explain_or_list(&mut self, records: u64, at: Time, explain: impl FnOnce(&mut Self) -> Option<()>) {
-        self.records = records;
-        if explain(self).is_none() {
-            let is_fault =
-                |line: &&&EventLine| line.at_us <= at.as_micros() && matches!(line.what, EventKind::Fault(_));
-            for line in Vec::from_iter(self.log.0.iter().rev().filter(is_fault).take(MAX_LISTED_FAULTS).copied()) {
+    pub(super) fn explain_records(
+        &mut self,
+        records: u64,
+        at: Time,
+        explain: impl FnOnce(&mut Self) -> Option<Verdict>,
+    ) {
+        let verdict = explain(self).unwrap_or_else(|| {
+            let is_fault = |line: &&EventLine| line.at_us <= at.as_micros() && matches!(line.what, EventKind::Fault(_));
+            for line in Vec::from_iter(self.log.0.iter().rev().copied().filter(is_fault).take(MAX_LISTED_FAULTS)) {
                 self.add_event(line);
             }
-            self.conclude(Diagnosis::Unknown, msg!(cause_unknown));
-        }
+            Verdict::new(Diagnosis::Unknown)
+        });
+        self.conclude(records, verdict);
     }
 
     /// Answers a question about the present, even if no cause is found.
-    pub(super) fn answer(&mut self, explain: impl FnOnce(&mut Self) -> Option<()>) -> Option<()> {
-        self.explain_or_list(0, self.lab.now(), explain);
-        Some(())
+    pub(super) fn answer(&mut self, explain: impl FnOnce(&mut Self) -> Option<Verdict>) {
+        self.explain_records(0, self.lab.now(), explain);
+    }
+
+    /// Answers a question that is offered only if the run shows a cause or the events behind it.
+    pub(super) fn answer_if_known(&mut self, explain: impl FnOnce(&mut Self) -> Option<Verdict>) {
+        if let Some(verdict) = explain(self) {
+            self.conclude(0, verdict);
+        }
+    }
+
+    /// Adds the newest event up to `until_us` that matches, if there is one.
+    pub(super) fn add_newest(&mut self, until_us: u64, is_match: impl Fn(&EventKind) -> bool) {
+        if let Some(line) = self.log.newest(until_us, |line| is_match(&line.what)) {
+            self.add_event(line);
+        }
     }
 
     /// Adds an event and its transitive causes.
@@ -142,8 +168,8 @@ impl<'a> Chain<'a> {
         self.events.push(EventLine { id, at_us, node: None, text, what: event_kind, because: None, interesting: true });
     }
 
-    /// Adds the failed security checks that explain a program's error at this time, if there are any.
-    pub(super) fn add_failed_checks(&mut self, pid: Pid, at: Time) -> Option<()> {
+    /// Explains a program's error at this time by the security checks that failed.
+    pub(super) fn explain_denial(&mut self, pid: Pid, at: Time) -> Option<Verdict> {
         self.lab.security.as_ref()?;
         for Report { at, node, event, text } in security::why::causes(self.lab, pid, at)? {
             let (id, kind) = (u64::MAX - self.events.len() as u64, EventKind::Security(event));
@@ -157,11 +183,10 @@ impl<'a> Chain<'a> {
                 interesting: true,
             });
         }
-        self.conclude(Diagnosis::Denied, msg!(cause_denied))
+        Some(Verdict::new(Diagnosis::Denied))
     }
 
-    /// Returns the explanation, or `None` if no cause was found.
-    pub(super) fn finish(mut self) -> Option<Explanation> {
+    pub(super) fn finish(mut self) -> Explanation {
         // The sort is stable, so among simultaneous events the effect stays before its cause.
         self.events.stable_sort_by_key(|event| std::cmp::Reverse(event.at_us));
         if self.events.len() > MAX_CAUSES {
@@ -173,9 +198,9 @@ impl<'a> Chain<'a> {
         let chain: Vec<Cause> =
             events.into_iter().map(|event| Cause { place: self.diagram_element(&event), event }).collect();
         let suggestion = self.suggestion.map(str::to_owned);
-        let findings = arrange(self.findings.into_iter().map(|(_, finding)| finding).collect());
-        let is_found = !chain.is_empty() || !findings.is_empty();
-        is_found.then_some(Explanation { findings, chain, instead: suggestion, ..Explanation::default() })
+        let findings =
+            arrange(self.findings.into_iter().map(|(verdict, records)| verdict.into_finding(records)).collect());
+        Explanation { findings, chain, instead: suggestion, ..Explanation::default() }
     }
 
     /// The diagram element that an event refers to.
@@ -223,30 +248,6 @@ impl<'a> Chain<'a> {
         let is_consumer = ottla_shell::clients_of(world, Pid(pid)).is_some_and(|clients| clients.reads());
         Some(format!("{}:{}", if is_consumer { "reader" } else { "writer" }, terminal + 1))
     }
-}
-
-/// Groups the findings by diagnosis, with the most records first. A group gives each piece of advice once.
-fn arrange(mut findings: Vec<Finding>) -> Vec<Finding> {
-    findings.stable_sort_by_key(|finding| std::cmp::Reverse(finding.records));
-    let mut groups: Vec<Vec<Finding>> = Vec::new();
-    for mut finding in findings {
-        let Some(group) = groups.iter_mut().find(|group| group[0].diagnosis == finding.diagnosis) else {
-            groups.push(vec![finding]);
-            continue;
-        };
-        if group.iter().any(|earlier| earlier.advice == finding.advice) {
-            finding.advice.clear();
-        }
-        group.push(finding);
-    }
-    let total = |group: &[Finding]| group.iter().map(|finding| finding.records).sum::<u64>();
-    for group in groups.iter_mut().filter(|group| group.len() > MAX_VARIANTS + 1) {
-        let rest = group.split_off(MAX_VARIANTS);
-        let text = msg!(cause_more_variants, count = rest.len());
-        group.push(Finding { diagnosis: rest[0].diagnosis, records: total(&rest), text, advice: String::new() });
-    }
-    groups.stable_sort_by_key(|group| std::cmp::Reverse(total(group)));
-    groups.into_iter().flatten().collect()
 }
 
 /// The new leader if it changed, otherwise a replica that left the ISR.

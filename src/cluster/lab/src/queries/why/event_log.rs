@@ -6,6 +6,11 @@ use ottla_view::{Change, EventKind, EventLine, Fault, FaultKind, PartitionChange
 /// The most recent event log lines, oldest first.
 pub(super) struct EventLog<'a>(pub(super) Vec<&'a EventLine>);
 
+/// Whether an event is a controller decision with this change.
+pub(super) fn has_change(kind: &EventKind, change: &Change) -> bool {
+    matches!(kind, EventKind::MetadataChanged { changes, .. } if changes.contains(change))
+}
+
 impl<'a> EventLog<'a> {
     /// Looks up a line by id.
     pub(super) fn line(&self, id: u64) -> Option<&'a EventLine> {

@@ -1,6 +1,6 @@
 //! Explains the records that a reader will never get: those that no log has, and those that it has skipped.
 
-use super::{chain::Chain, records::partition_name, repeats::CLEAN_EXITS};
+use super::{CLIENTS, chain::Chain, event_log::has_change, records::partition_name, verdict::Verdict};
 use crate::{
     messages::msg,
     observers::{
@@ -11,6 +11,7 @@ use crate::{
         },
     },
 };
+use ottla_causes::Client;
 use ottla_client::flow::{Handling, Origin};
 use ottla_collections::StableSort;
 use ottla_view::{Change, ClientEvent, Diagnosis, EventKind, Reader};
@@ -19,6 +20,8 @@ use std::ops::Range;
 
 /// A timestamp that is this much older than its record is taken for a mistake.
 const OLD_TIMESTAMP_MS: i64 = 365 * 86_400_000;
+/// A fault that begins this soon after a send can still stop it.
+const TRANSIT_US: u64 = 1_000_000;
 
 pub(super) fn is_by_duration(policy: &str) -> bool {
     policy.starts_with("by_duration:")
@@ -30,14 +33,14 @@ impl<'a> Chain<'a> {
         for failure in
             flow.sends.failures.iter().filter(|it| it.records > 0 && !matches!(it.kind, FailureKind::Refused(_)))
         {
-            self.explain_or_list(failure.records, failure.at, |chain| chain.explain_vanished(topic, failure));
+            self.explain_records(failure.records, failure.at, |chain| chain.explain_vanished(topic, failure));
         }
         let first_count = reader.and_then(|reader| flow.readers.get(reader)?.first_partition_count);
         for (partition, stored) in &flow.partitions {
             let key = (topic.to_owned(), *partition);
             let is_new = first_count.is_some_and(|count| usize::try_from(*partition).is_ok_and(|it| it >= count));
             for gone in stored.gone.iter().filter(|gone| !gone.lost_for(reader).is_empty()) {
-                self.explain_or_list(gone.lost_for(reader).len(), self.lab.now(), |chain| {
+                self.explain_records(gone.lost_for(reader).len(), self.lab.now(), |chain| {
                     chain.explain_loss(&key, gone.details)
                 });
             }
@@ -54,7 +57,7 @@ impl<'a> Chain<'a> {
                     self.add_jump(&key, jump);
                     self.explain_deletions(&key, offsets, jump.at);
                 } else {
-                    self.explain_or_list(offsets.len(), jump.at, |chain| chain.explain_skip(&key, jump, is_new));
+                    self.explain_records(offsets.len(), jump.at, |chain| chain.explain_skip(&key, jump, is_new));
                 }
             }
             self.explain_deletions(&key, skipped, self.lab.now());
@@ -63,7 +66,7 @@ impl<'a> Chain<'a> {
 
     /// The `auto.offset.reset` of the consumer that continued after a jump.
     pub(super) fn reset_policy(&self, jump: &Jump) -> Option<&'a str> {
-        self.consumer_setting(jump.pid?, "auto.offset.reset")
+        self.lab.consumer_setting(jump.pid?, "auto.offset.reset")
     }
 
     /// Whether `auto.offset.reset` skipped only records that have been deleted.
@@ -74,43 +77,23 @@ impl<'a> Chain<'a> {
             && self.reset_policy(jump).is_some_and(skips_nothing)
     }
 
-    /// Notes a record that may be lost although it was received: its consumer failed right after committing it.
-    pub(super) fn explain_received(&mut self, topic: &str, reader: Option<&Reader>) -> Option<()> {
-        let (flow, reader) = (self.lab.ledger().flow(topic)?, reader?);
-        flow.readers.get(reader).filter(|state| !state.sees_processing)?;
-        for (partition, stored) in &flow.partitions {
-            let Some(commit) = stored.readers.get(reader).and_then(|progress| progress.last_before_exit) else {
-                continue;
-            };
-            let has_failed = self.exit_of(commit.pid).is_some_and(|(_, code)| !CLEAN_EXITS.contains(&code));
-            if has_failed && self.consumer_setting(commit.pid, "enable.auto.commit") != Some("false") {
-                let partition = partition_name(&(topic.to_owned(), *partition));
-                self.add_client_event(commit.at, None, commit.pid, ClientEvent::Committed, (&partition, commit.offset));
-                self.add_exit_or_pause(commit.pid);
-                self.conclude_for(
-                    Diagnosis::CommittedEarly,
-                    "",
-                    msg!(cause_maybe_committed_early, partition, offset = commit.offset - 1),
-                );
-            }
-        }
-        Some(())
-    }
-
-    fn explain_vanished(&mut self, topic: &str, failure: &Failure) -> Option<()> {
+    fn explain_vanished(&mut self, topic: &str, failure: &Failure) -> Option<Verdict> {
         let FailureKind::Unconfirmed(bytes) = failure.kind else {
             self.add_exit_or_pause(failure.pid);
-            return self.conclude(Diagnosis::ProducerExited, msg!(cause_producer_exited));
+            return Some(Verdict::new(Diagnosis::ProducerExited));
         };
         if let Some(limit) = self.size_limit(topic).filter(|limit| bytes > *limit) {
-            return self.conclude_for(Diagnosis::SilentRejection, "", msg!(cause_silent_rejection, bytes, limit));
+            let verdict = self.verdict_for(failure.pid, Diagnosis::SilentRejection);
+            return Some(verdict.example(msg!(cause_batch_size, bytes, limit)));
         }
         let leader = self.state_at(&(topic.to_owned(), failure.partition?), failure.at).and_then(|state| state.leader);
         let at_us = failure.at.as_micros();
-        if let Some(line) = leader.and_then(|leader| self.log.unreachable_cause(leader, 0, at_us, at_us + 1_000_000)) {
+        if let Some(line) =
+            leader.and_then(|leader| self.log.unreachable_cause(leader, CLIENTS, at_us, at_us + TRANSIT_US))
+        {
             self.add_event(line);
         }
-        self.conclude(Diagnosis::AcksZero, msg!(cause_acks_zero))
+        Some(self.verdict_for(failure.pid, Diagnosis::AcksZero))
     }
 
     /// Adds where a consumer continued, and the commit that it went by.
@@ -125,18 +108,13 @@ impl<'a> Chain<'a> {
     }
 
     /// `is_new` says whether the partition was added after the reader had started.
-    fn explain_skip(&mut self, key: &PartitionKey, jump: &Jump, is_new: bool) -> Option<()> {
+    fn explain_skip(&mut self, key: &PartitionKey, jump: &Jump, is_new: bool) -> Option<Verdict> {
         let origin = match jump.kind {
             JumpKind::Dropped(Handling::GivenUp(attempts)) => {
-                return self.conclude(Diagnosis::AttemptsExhausted, msg!(cause_attempts_exhausted, attempts));
+                return Some(Verdict::new(Diagnosis::AttemptsExhausted).detail(msg!(cause_attempts, attempts)));
             }
-            JumpKind::Dropped(_) => return self.conclude(Diagnosis::SkippedAsMalformed, msg!(cause_malformed_skipped)),
-            JumpKind::Gap => {
-                let policy = self.topic_config(&key.0, "cleanup.policy", &["log.cleanup.policy"])?;
-                return policy
-                    .contains("compact")
-                    .then(|| self.conclude(Diagnosis::Compacted, msg!(cause_compacted)))?;
-            }
+            JumpKind::Dropped(_) => return Some(Verdict::new(Diagnosis::SkippedAsMalformed)),
+            JumpKind::Gap => return self.is_compacted(&key.0).then(|| Verdict::new(Diagnosis::Compacted)),
             JumpKind::Position(origin) => origin,
         };
         self.add_jump(key, jump);
@@ -146,40 +124,46 @@ impl<'a> Chain<'a> {
                 // A commit for another offset is not the one that the consumer went by.
                 let commit = jump.commit.filter(|commit| commit.offset == jump.to)?;
                 if commit.is_reset {
-                    return self.conclude(Diagnosis::OffsetsReset, msg!(cause_reset_forward));
+                    return Some(Verdict::new(Diagnosis::OffsetsReset).detail(msg!(cause_moved_forward)));
                 }
                 self.add_exit_or_pause(commit.pid);
-                self.conclude(Diagnosis::CommittedEarly, msg!(cause_committed_early))
+                let is_on_timer = self.client_of(commit.pid) == Client::Librdkafka
+                    && self.lab.consumer_setting(commit.pid, "enable.auto.commit") == Some("true");
+                let diagnosis = if is_on_timer { Diagnosis::StoredEarly } else { Diagnosis::CommittedEarly };
+                Some(self.verdict_for(commit.pid, diagnosis))
             }
-            Origin::Seek => self.conclude(Diagnosis::Seek, msg!(cause_seek_forward)),
+            Origin::Seek => Some(Verdict::new(Diagnosis::Seek).detail(msg!(cause_moved_forward))),
             Origin::Truncation => None,
         }
     }
 
     /// Explains why `auto.offset.reset` applied, and skipped records.
-    fn explain_reset(&mut self, key: &PartitionKey, jump: &Jump, is_new: bool) -> Option<()> {
-        let policy = self.reset_policy(jump).filter(|policy| *policy == "latest" || is_by_duration(policy))?;
-        if jump.kind == JumpKind::Position(Origin::OutOfRange) {
+    fn explain_reset(&mut self, key: &PartitionKey, jump: &Jump, is_new: bool) -> Option<Verdict> {
+        let (pid, policy) = (jump.pid?, self.reset_policy(jump).filter(|it| *it == "latest" || is_by_duration(it))?);
+        let verdict = if jump.kind == JumpKind::Position(Origin::OutOfRange) {
             self.add_deletion(key, None);
-            self.conclude(Diagnosis::OutOfRange, msg!(cause_out_of_range_forward, policy))
+            self.verdict_for(pid, Diagnosis::OutOfRange)
         } else if jump.commit.is_some() {
-            self.conclude(Diagnosis::OffsetsExpired, msg!(cause_offsets_expired_forward, policy))
+            Verdict::new(Diagnosis::OffsetsExpired)
         } else if jump.from.is_some() {
-            jump.previous.into_iter().for_each(|pid| self.add_exit_or_pause(pid));
-            self.conclude(Diagnosis::NotCommitted, msg!(cause_no_commit, policy))
+            if let Some(previous) = jump.previous {
+                self.add_exit_or_pause(previous);
+            }
+            self.verdict_for(pid, Diagnosis::NeverCommitted)
         } else if is_new {
-            self.conclude(Diagnosis::NewPartition, msg!(cause_new_partition, policy))
-        } else if let Some(group) = self.earlier_group(key, jump.pid?) {
-            self.conclude(Diagnosis::NewGroupId, msg!(cause_new_group_id, group, policy))
+            self.verdict_for(pid, Diagnosis::NewPartition)
+        } else if let Some(group) = self.earlier_group(key, pid) {
+            Verdict::new(Diagnosis::NewGroupId).detail(msg!(cause_earlier_group, group))
         } else {
-            self.conclude(Diagnosis::StartedAtEnd, msg!(cause_started_at_end, policy))
-        }
+            self.verdict_for(pid, Diagnosis::StartedAtEnd)
+        };
+        Some(verdict.detail(msg!(cause_reset_policy, policy)))
     }
 
     /// The other group in which an earlier run of this consumer's program read a partition, if the program chooses its group itself.
     fn earlier_group(&self, key: &PartitionKey, pid: Pid) -> Option<String> {
         let line = |pid: Pid| Some(&self.lab.activity.commands().iter().rfind(|command| command.pid == pid)?.line);
-        let (own, own_group) = (line(pid)?, self.consumer_setting(pid, "group.id")?);
+        let (own, own_group) = (line(pid)?, self.lab.consumer_setting(pid, "group.id")?);
         self.lab.ledger().flow(&key.0)?.partitions.get(&key.1)?.readers.iter().find_map(|(reader, progress)| {
             let (Reader::Group(group), Some(earlier)) = (reader, progress.holder) else { return None };
             let is_same_program = line(earlier)?.split(' ').take(2).eq(own.split(' ').take(2));
@@ -190,13 +174,10 @@ impl<'a> Chain<'a> {
 
     /// Adds the latest deletion of segments, or the one that moved the log start offset to `end`.
     fn add_deletion(&mut self, key: &PartitionKey, end: Option<i64>) {
-        let is_deletion = |kind: &EventKind| {
+        self.add_newest(u64::MAX, |kind| {
             let EventKind::SegmentsDeleted { topic, partition, log_start_offset, .. } = kind else { return false };
             (topic, partition) == (&key.0, &key.1) && end.is_none_or(|end| end == *log_start_offset)
-        };
-        if let Some(line) = self.log.newest(u64::MAX, |line| is_deletion(&line.what)) {
-            self.add_event(line);
-        }
+        });
     }
 
     /// Explains each offset by the first deletion that moved the log start offset past it.
@@ -206,9 +187,7 @@ impl<'a> Chain<'a> {
         }
         // A deleted topic of the same name had the same offsets.
         let created = Change::TopicCreated(key.0.clone());
-        let is_creation =
-            |kind: &EventKind| matches!(kind, EventKind::MetadataChanged { changes, .. } if changes.contains(&created));
-        let since_us = self.log.newest(u64::MAX, |line| is_creation(&line.what)).map_or(0, |line| line.at_us);
+        let since_us = self.log.newest(u64::MAX, |line| has_change(&line.what, &created)).map_or(0, |line| line.at_us);
         let is_own = |topic: &String, partition: i32, at: Time| {
             (topic, partition) == (&key.0, key.1) && at.as_micros() >= since_us
         };
@@ -223,16 +202,16 @@ impl<'a> Chain<'a> {
         for (_, end, reason) in deletions {
             let records = offsets.remove(0..end).len();
             if records > 0 {
-                self.explain_or_list(records, at, |chain| chain.explain_deletion(key, start..end, reason));
+                self.explain_records(records, at, |chain| Some(chain.explain_deletion(key, start..end, reason)));
             }
             start = start.max(end);
         }
         if !offsets.is_empty() {
-            self.explain_or_list(offsets.len(), at, |_| None);
+            self.explain_records(offsets.len(), at, |_| None);
         }
     }
 
-    fn explain_deletion(&mut self, key: &PartitionKey, offsets: Range<i64>, by: SegmentDeletionReason) -> Option<()> {
+    fn explain_deletion(&mut self, key: &PartitionKey, offsets: Range<i64>, by: SegmentDeletionReason) -> Verdict {
         self.add_deletion(key, Some(offsets.end));
         let now_ms = self.lab.world().wall_ms(self.lab.cluster().laptop());
         let old = self.lab.activity.record_history().written().iter().find(|it| {
@@ -241,18 +220,12 @@ impl<'a> Chain<'a> {
                 && now_ms - it.timestamp_ms > OLD_TIMESTAMP_MS
         });
         match (by, old) {
-            (SegmentDeletionReason::Time, Some(old)) => self.conclude_for(
-                Diagnosis::OldTimestamps,
-                "",
-                msg!(cause_old_timestamps, timestamp = old.timestamp_ms),
-            ),
-            (SegmentDeletionReason::Time, None) => {
-                self.conclude(Diagnosis::Retention, msg!(cause_retention, setting = "retention.ms"))
+            (SegmentDeletionReason::Time, Some(old)) => {
+                Verdict::new(Diagnosis::OldTimestamps).example(msg!(cause_timestamp, timestamp = old.timestamp_ms))
             }
-            (SegmentDeletionReason::Size, _) => {
-                self.conclude(Diagnosis::Retention, msg!(cause_retention, setting = "retention.bytes"))
-            }
-            (SegmentDeletionReason::LogStart, _) => self.conclude(Diagnosis::Retention, msg!(cause_deleted_on_request)),
+            (SegmentDeletionReason::Time, None) => Verdict::new(Diagnosis::RetentionTime),
+            (SegmentDeletionReason::Size, _) => Verdict::new(Diagnosis::RetentionSize),
+            (SegmentDeletionReason::LogStart, _) => Verdict::new(Diagnosis::DeletedOnRequest),
         }
     }
 }

@@ -10,19 +10,25 @@ mod groups;
 mod losses;
 mod members;
 mod nodes;
+mod pace;
+mod producers;
 mod programs;
 mod records;
 mod refusals;
 mod repeats;
 mod services;
 mod suggestions;
+mod verdict;
+mod warnings;
 
 use crate::{lab::Lab, observers::activity::PartitionKey};
 use chain::Chain;
 use ottla_collections::StableSort;
-use ottla_view::{CountKind, Explanation, LedgerEntryKind, Symptom};
-use ottla_world::Pid;
+use ottla_view::{CountKind, Explanation, LedgerEntryKind, Reader, Symptom};
+use ottla_world::{Pid, Time};
 
+/// The node ID that stands for the clients' machine.
+const CLIENTS: i32 = 0;
 /// The maximum number of ledger entries to report as problems.
 const MAX_LEDGER_SYMPTOMS: usize = 3;
 
@@ -34,40 +40,57 @@ impl Lab {
             Symptom::Records(kind, partition_name, offset) => {
                 let partition = parse_partition(partition_name)?;
                 self.ledger().details(*kind, &partition, *offset)?;
-                chain.answer(|chain| chain.explain_ledger_entry(*kind, &partition, *offset))
+                chain.answer(|chain| chain.explain_ledger_entry(*kind, &partition, *offset));
             }
-            Symptom::Diagnostic(line) => chain.explain_diagnostic(line).or_else(|| chain.explain_service_event(line)),
-            Symptom::Count(topic, reader, kind) => {
-                let reader = reader.as_ref();
-                match kind {
-                    CountKind::Sent => {}
-                    CountKind::Processed => _ = chain.explain_received(topic, reader),
-                    CountKind::Refused => chain.explain_refusals(topic),
-                    CountKind::Aborted => chain.explain_aborts(topic, reader),
-                    CountKind::Waiting => chain.explain_waiting(topic, reader),
-                    CountKind::Lost => chain.explain_losses(topic, reader),
-                    CountKind::Twice => chain.explain_repeats(topic, reader),
+            Symptom::Diagnostic(line) => {
+                chain.answer_if_known(|chain| chain.explain_diagnostic(line));
+                if chain.is_empty() {
+                    chain.add_service_event_causes(line);
                 }
-                let records = self.counted_records(topic, reader, *kind);
-                let count = self.count(topic, reader).map_or(0, |row| row.counts[*kind]);
-                return Some(Explanation { count, records, ..chain.finish().unwrap_or_default() });
             }
+            Symptom::Count(topic, reader, kind) => return Some(self.why_count(chain, topic, reader.as_ref(), *kind)),
             Symptom::Idle(pid) => chain.answer(|chain| chain.explain_idle_consumer(Pid(*pid))),
             Symptom::AwaitingResponse(pid) => chain.answer(|chain| chain.explain_waiting_producer(Pid(*pid))),
             Symptom::Refused(pid) => chain.answer(|chain| chain.explain_rejected_producer(Pid(*pid))),
-            Symptom::RemovedFromGroup(pid) => chain.explain_removal(Pid(*pid), u64::MAX),
-            Symptom::Lagging(group) => chain.answer(|chain| chain.explain_lag(group)),
+            Symptom::RemovedFromGroup(pid) => chain.answer_if_known(|chain| chain.explain_removal(Pid(*pid), u64::MAX)),
+            Symptom::Lagging(group) => chain.explain_lag(group),
             Symptom::Rebalanced(group) => chain.explain_rebalance(group),
             Symptom::OutOfSync(partition_name, broker) => {
-                chain.explain_out_of_sync(&parse_partition(partition_name)?, *broker)
+                chain.add_isr_shrink(&parse_partition(partition_name)?, *broker)
             }
             Symptom::Leaderless(partition_name) => {
-                chain.explain_leaderless_at(&parse_partition(partition_name)?, self.now())
+                let partition = parse_partition(partition_name)?;
+                chain.answer_if_known(|chain| chain.explain_leaderless_at(&partition, self.now()));
             }
-            Symptom::Down(node) => chain.explain_node_down(*node),
-            Symptom::NoQuorum => chain.explain_lost_quorum(),
-        }?;
-        chain.finish()
+            Symptom::Down(node) => chain.add_node_faults(*node),
+            Symptom::NoQuorum => chain.add_quorum_faults(),
+        }
+        (!chain.is_empty()).then(|| chain.finish())
+    }
+
+    fn why_count(&self, mut chain: Chain<'_>, topic: &str, reader: Option<&Reader>, kind: CountKind) -> Explanation {
+        match (kind, reader) {
+            (CountKind::Sent, _) => chain.warn_of_split_key(topic),
+            (CountKind::Processed, Some(reader)) => chain.warn_of_unfinished_work(topic, reader),
+            (CountKind::Processed, None) => {}
+            (CountKind::Refused, _) => chain.explain_refusals(topic),
+            (CountKind::Aborted, _) => chain.explain_aborts(topic, reader),
+            (CountKind::Waiting, _) => chain.explain_waiting(topic, reader),
+            (CountKind::Lost, _) => chain.explain_losses(topic, reader),
+            (CountKind::Twice, _) => chain.explain_repeats(topic, reader),
+        }
+        let count = self.count(topic, reader).map_or(0, |row| row.counts[kind]);
+        Explanation { count, records: self.counted_records(topic, reader, kind), ..chain.finish() }
+    }
+
+    /// When a program ended, and its exit code.
+    fn exit_of(&self, pid: Pid) -> Option<(Time, u8)> {
+        self.activity.commands().iter().rfind(|command| command.pid == pid)?.ended
+    }
+
+    fn consumer_setting(&self, pid: Pid, name: &str) -> Option<&str> {
+        let settings = &self.activity.behavior(pid)?.consumer.as_ref()?.settings;
+        settings.iter().find(|(key, _)| *key == name).map(|(_, value)| value.as_str())
     }
 
     /// The current problems, most severe first: lost, duplicated and reordered records, leaderless partitions, and

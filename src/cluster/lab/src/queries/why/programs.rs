@@ -1,12 +1,11 @@
-//! Explains why a program is waiting, is rejected or prints an error. The search starts from the program's own requests
+//! Explains why a program is rejected or prints an error. The search starts from the program's own requests
 //! and missing responses, and continues in the event log.
 
-use super::{chain::Chain, services};
+use super::{CLIENTS, chain::Chain, event_log::has_change, members::join_refusal, services, verdict::Verdict};
 use crate::{
     messages::msg,
-    observers::activity::{MemberEvent, MemberStep},
+    observers::activity::{LoggedDiagnostic, MemberEvent, MemberStep},
 };
-use ottla_collections::OrderedSet;
 use ottla_view::{Change, ClientEvent, Diagnosis, EventKind, FaultKind};
 use ottla_world::{Pid, Time};
 
@@ -18,37 +17,6 @@ const MAX_LINE_CHARS: usize = 400;
 const CLIENT_LOGGERS: &str = "(org.apache.kafka.clients.";
 
 impl Chain<'_> {
-    /// Explains why a producer's records are not acknowledged.
-    pub(super) fn explain_waiting_producer(&mut self, pid: Pid) -> Option<()> {
-        if self.add_failed_checks(pid, self.lab.now()).is_some() {
-            return Some(());
-        }
-        let clients = ottla_shell::all_clients_of(self.lab.world(), pid);
-        let views: Vec<_> = clients.iter().filter_map(|clients| Some(clients.producer?.view())).collect();
-        let sent = views
-            .iter()
-            .flat_map(|view| &view.in_flight)
-            .flat_map(|request| &request.batches)
-            .map(|(partition, _)| partition);
-        let queued =
-            views.iter().flat_map(|view| &view.queues).filter(|queue| queue.waiting > 0).map(|queue| &queue.partition);
-        let now = self.lab.now();
-        if self.is_stopped(pid) {
-            self.add_exit_or_pause(pid);
-            return self.conclude(Diagnosis::Suspended, msg!(cause_suspended));
-        }
-        let partitions = OrderedSet::from_iter(sent.chain(queued).map(|it| (it.topic.clone(), it.partition)));
-        if partitions.is_empty() {
-            return self.explain_missing_metadata(pid, now);
-        }
-        let stalled = partitions.iter().find_map(|key| self.explain_stalled_write(pid, key, now));
-        let is_retrying =
-            views.iter().flat_map(|view| &view.queues).flat_map(|queue| &queue.batches).any(|it| it.attempts > 0);
-        let is_healthy = !is_retrying && self.lab.activity.unresponsive_nodes(now, pid).is_empty();
-        (stalled.or_else(|| self.explain_rejected_producer(pid)))
-            .or_else(|| is_healthy.then(|| self.conclude(Diagnosis::Normal, msg!(cause_in_producer)))?)
-    }
-
     /// Adds that a node has not responded to the program, if that is the case.
     pub(super) fn add_no_response(&mut self, until: Time, pid: Pid, nodes: &[(i32, Time)], node: i32) {
         let since = nodes.iter().filter(|(id, since)| *id == node && *since <= until).map(|(_, since)| *since).min();
@@ -58,18 +26,18 @@ impl Chain<'_> {
     }
 
     /// Explains why brokers reject a program's writes.
-    pub(super) fn explain_rejected_producer(&mut self, pid: Pid) -> Option<()> {
+    pub(super) fn explain_rejected_producer(&mut self, pid: Pid) -> Option<Verdict> {
         let rejection = self.lab.activity.latest_rejection(self.lab.now(), pid)?;
         let topic = rejection.topics.first().cloned().unwrap_or_default();
         self.explain_error(rejection.at, pid, rejection.error.name(), &topic)
     }
 
-    pub(super) fn explain_error(&mut self, at: Time, pid: Pid, error: &str, topic: &str) -> Option<()> {
+    pub(super) fn explain_error(&mut self, at: Time, pid: Pid, error: &str, topic: &str) -> Option<Verdict> {
         let until_us = at.as_micros() + MAX_REPORT_DELAY_US;
         if let Some(line) = self.lab.activity.injected_error(at, pid, error).and_then(|hit| self.log.line(hit.event_id))
         {
             self.add_event(line);
-            return self.conclude(Diagnosis::Injected, msg!(cause_injected, error));
+            return Some(Verdict::new(Diagnosis::Injected).detail(msg!(cause_injected, error)));
         }
         match error {
             "NOT_ENOUGH_REPLICAS" | "NOT_ENOUGH_REPLICAS_AFTER_APPEND" => {
@@ -81,45 +49,41 @@ impl Chain<'_> {
                 let topic_partition = (topic.to_owned(), *partition);
                 self.partition = Some(topic_partition.clone());
                 self.add_event(line);
-                self.explain_missing_replicas(&topic_partition);
-                return self.conclude_for(Diagnosis::MinIsr, "writes", msg!(cause_min_isr, isr = isr.len(), needed));
+                self.add_missing_replicas(&topic_partition);
+                Some(Verdict::new(Diagnosis::MinIsr).example(msg!(cause_min_isr, isr = isr.len(), needed)))
             }
             "MESSAGE_TOO_LARGE" => {
-                return self.conclude(
-                    Diagnosis::RecordTooLarge,
-                    msg!(cause_record_too_large, limit = self.size_limit(topic)?),
-                );
+                Some(Verdict::new(Diagnosis::RecordTooLarge).detail(msg!(cause_limit, limit = self.size_limit(topic)?)))
             }
             "INVALID_PRODUCER_EPOCH" | "PRODUCER_FENCED" | "INVALID_TXN_STATE" => {
-                let is_match = |kind: &EventKind| matches!(kind, EventKind::WriteRefused { pid: subject, .. } if *subject == pid.0);
-                self.log
-                    .newest(until_us, |line| is_match(&line.what))
-                    .into_iter()
-                    .for_each(|line| self.add_event(line));
-                return self.explain_fencing(pid, at);
+                self.add_newest(
+                    until_us,
+                    |kind| matches!(kind, EventKind::WriteRefused { pid: own, .. } if *own == pid.0),
+                );
+                self.explain_fencing(pid, at)
             }
-            "FENCED_INSTANCE_ID" => return self.conclude(Diagnosis::JoinRefused, msg!(cause_join_refused, error)),
-            "ILLEGAL_GENERATION" | "UNKNOWN_MEMBER_ID" | "FENCED_MEMBER_EPOCH" => {
-                return self.explain_removal(pid, u64::MAX);
-            }
-            _ if error.ends_with("_AUTHORIZATION_FAILED") => return self.add_failed_checks(pid, at),
+            "ILLEGAL_GENERATION" | "UNKNOWN_MEMBER_ID" | "FENCED_MEMBER_EPOCH" => self.explain_removal(pid, u64::MAX),
             "KAFKA_STORAGE_ERROR" => {
                 let is_disk_fault = |kind: &EventKind| matches!(kind, EventKind::Fault(fault) if matches!(fault.what, FaultKind::DiskFails | FaultKind::DiskFull));
-                let line = self.log.newest(until_us, |line| is_disk_fault(&line.what))?;
-                self.add_event(line);
+                self.add_event(self.log.newest(until_us, |line| is_disk_fault(&line.what))?);
+                Some(Verdict::new(Diagnosis::DiskFailed))
             }
-            _ => return None,
+            _ if error.ends_with("_AUTHORIZATION_FAILED") => self.explain_denial(pid, at),
+            _ => join_refusal(error).map(|diagnosis| self.verdict_for(pid, diagnosis)),
         }
-        Some(())
     }
 
-    /// Explains a warning or error that a program printed.
-    pub(super) fn explain_diagnostic(&mut self, line: &str) -> Option<()> {
+    /// Explains a warning or error that a program printed. One about a task, a late record or a schema gets only events.
+    pub(super) fn explain_diagnostic(&mut self, line: &str) -> Option<Verdict> {
         let line: String = line.chars().take(MAX_LINE_CHARS).collect();
         let diagnostic = self.lab.activity.diagnostics().iter().rev().find(|diagnostic| diagnostic.line == line)?;
-        let (at, pid, at_us) = (diagnostic.at, diagnostic.pid, diagnostic.at.as_micros());
-        if self.add_failed_checks(pid, at).or_else(|| self.explain_service_diagnostic(diagnostic)).is_some() {
-            return Some(());
+        let (at, pid) = (diagnostic.at, diagnostic.pid);
+        if let Some(verdict) = self.explain_denial(pid, at) {
+            return Some(verdict);
+        }
+        self.add_service_diagnostic_causes(diagnostic);
+        if !self.is_empty() {
+            return None;
         }
         if services::is_schema_error(diagnostic) && diagnostic.unresponsive_nodes.is_empty() {
             return None;
@@ -135,6 +99,12 @@ impl Chain<'_> {
                 return None;
             }
         }
+        self.explain_client_diagnostic(diagnostic)
+    }
+
+    /// Explains a client's line by the responses that it got or missed just before.
+    fn explain_client_diagnostic(&mut self, diagnostic: &LoggedDiagnostic) -> Option<Verdict> {
+        let (at, pid, at_us) = (diagnostic.at, diagnostic.pid, diagnostic.at.as_micros());
         let is_recent = |then: Time| then <= at && at_us - then.as_micros() <= MAX_REPORT_DELAY_US;
         if let Some(timeout) =
             self.last_timeout(pid, at_us).filter(|timeout| at_us - timeout.at_us <= MAX_REPORT_DELAY_US)
@@ -153,19 +123,19 @@ impl Chain<'_> {
         let is_refused =
             |step: &&MemberStep| step.pid == pid && is_recent(step.at) && matches!(step.what, MemberEvent::Refused(_));
         if self.lab.activity.members().steps().iter().rfind(is_refused).is_some()
-            && self.explain_not_joined(pid).is_some()
+            && let Some(verdict) = self.explain_not_joined(pid)
         {
-            return Some(());
+            return Some(verdict);
         }
         let mut unreachable = diagnostic.unresponsive_nodes.clone();
         unreachable.extend(self.bootstrap_node(pid).map(|node| (node, at)));
         let found = unreachable
             .iter()
-            .filter_map(|(node, _)| Some((*node, self.log.unreachable_cause(*node, 0, at_us, at_us)?)));
+            .filter_map(|(node, _)| Some((*node, self.log.unreachable_cause(*node, CLIENTS, at_us, at_us)?)));
         if let Some((node, line)) = found.max_by_key(|(_, line)| line.id) {
             self.add_no_response(at, pid, &diagnostic.unresponsive_nodes, node);
             self.add_event(line);
-            return Some(());
+            return Some(Verdict::new(Diagnosis::BrokerUnreachable).detail(msg!(cause_unreachable, broker = node)));
         }
         self.explain_unknown_topic(at, pid).or_else(|| self.explain_failed_send(pid, at))
     }
@@ -184,20 +154,17 @@ impl Chain<'_> {
     }
 
     /// Explains an unknown topic, including its deletion if it once existed.
-    pub(super) fn explain_unknown_topic(&mut self, at: Time, pid: Pid) -> Option<()> {
+    pub(super) fn explain_unknown_topic(&mut self, at: Time, pid: Pid) -> Option<Verdict> {
         let topic = self.lab.activity.client_history().unknown().get(&pid)?.first()?.clone();
-        let is_created = |kind: &EventKind| matches!(kind, EventKind::MetadataChanged { changes, .. } if changes.contains(&Change::TopicCreated(topic.clone())));
-        let is_missing = self.lab.metadata()?.topic(&topic).is_none();
+        let [created, deleted] = [Change::TopicCreated, Change::TopicDeleted].map(|change| change(topic.clone()));
         // A topic that is created automatically is unknown for a moment.
-        let created = self.log.newest(u64::MAX, |line| is_created(&line.what));
-        (is_missing || created.is_some_and(|line| line.at_us + MAX_REPORT_DELAY_US >= at.as_micros())).then_some(())?;
-        self.add_client_event(at, None, pid, ClientEvent::UnknownTopic, (&topic, 0));
-        let deleted = Change::TopicDeleted(topic.clone());
-        let is_match =
-            |kind: &EventKind| matches!(kind, EventKind::MetadataChanged { changes, .. } if changes.contains(&deleted));
-        if let Some(line) = self.log.newest(at.as_micros(), |line| is_match(&line.what)) {
-            self.add_event(line);
+        let creation = self.log.newest(u64::MAX, |line| has_change(&line.what, &created));
+        let is_new = creation.is_some_and(|line| line.at_us + MAX_REPORT_DELAY_US >= at.as_micros());
+        if self.lab.metadata()?.topic(&topic).is_some() && !is_new {
+            return None;
         }
-        self.conclude(Diagnosis::UnknownTopic, msg!(cause_unknown_topic, topic))
+        self.add_client_event(at, None, pid, ClientEvent::UnknownTopic, (&topic, 0));
+        self.add_newest(at.as_micros(), |kind| has_change(kind, &deleted));
+        Some(Verdict::new(Diagnosis::UnknownTopic).detail(msg!(cause_topic, topic)))
     }
 }

@@ -1,6 +1,6 @@
 //! Explains lost, duplicated and reordered records, starting from their ledger entry.
 
-use super::chain::Chain;
+use super::{CLIENTS, chain::Chain, verdict::Verdict};
 use crate::{
     messages::msg,
     observers::{
@@ -17,24 +17,24 @@ impl Chain<'_> {
         kind: LedgerEntryKind,
         topic_partition: &PartitionKey,
         offset: i64,
-    ) -> Option<()> {
+    ) -> Option<Verdict> {
         let details = self.lab.ledger().details(kind, topic_partition, offset)?;
         self.partition = Some(topic_partition.clone());
-        match kind {
-            LedgerEntryKind::Lost => self.explain_loss(topic_partition, details),
-            LedgerEntryKind::Duplicated => {
-                self.add_retry(topic_partition, details);
-                self.conclude(Diagnosis::ProducerRetry, msg!(cause_producer_retry))
-            }
-            LedgerEntryKind::OutOfOrder => {
-                self.add_retry(topic_partition, details);
-                self.conclude(Diagnosis::Reordered, msg!(cause_reordered))
-            }
-        }
+        let diagnosis = match kind {
+            LedgerEntryKind::Lost => return self.explain_loss(topic_partition, details),
+            LedgerEntryKind::Duplicated => Diagnosis::ProducerRetry,
+            LedgerEntryKind::OutOfOrder => Diagnosis::Reordered,
+        };
+        self.add_retry(topic_partition, details);
+        Some(Verdict::new(diagnosis).for_client(self.producer_client(details)))
+    }
+
+    fn producer_client(&self, details: EntryDetails) -> ottla_causes::Client {
+        details.pid.map(|pid| self.client_of(pid)).unwrap_or_default()
     }
 
     /// Explains a loss: the new leader does not have the records.
-    pub(super) fn explain_loss(&mut self, topic_partition: &PartitionKey, details: EntryDetails) -> Option<()> {
+    pub(super) fn explain_loss(&mut self, topic_partition: &PartitionKey, details: EntryDetails) -> Option<Verdict> {
         let (leader, epoch) = details.leader?;
         self.partition = Some(topic_partition.clone());
         self.add_loss_events(topic_partition, details);
@@ -46,19 +46,21 @@ impl Chain<'_> {
         };
         let was_in_sync = self.state_at(topic_partition, acknowledged).is_some_and(|state| state.isr.contains(&leader));
         let had_them = broker == leader || details.acks == -1 && was_in_sync;
-        if details.acks == 0 {
-            self.conclude(Diagnosis::AcksZero, msg!(cause_acks_zero))
+        let verdict = if details.acks == 0 {
+            Verdict::new(Diagnosis::AcksZero)
         } else if details.is_stale {
             self.suggestion = (details.acks == 1).then_some("acks=all");
-            self.conclude(Diagnosis::StaleLeader, msg!(cause_stale_leader, broker, leader))
+            Verdict::new(Diagnosis::StaleLeader).detail(msg!(cause_leader_changed, broker, leader))
         } else if had_them && self.log.newest(u64::MAX, is_power_cut).is_some() {
-            self.conclude(Diagnosis::Unflushed, msg!(cause_unflushed, leader))
+            Verdict::new(Diagnosis::Unflushed).detail(msg!(cause_broker, broker = leader))
         } else if self.is_unclean(topic_partition, leader, epoch)? && !had_them {
-            self.conclude(Diagnosis::UncleanElection, msg!(cause_unclean, leader))
+            Verdict::new(Diagnosis::UncleanElection).detail(msg!(cause_broker, broker = leader))
+        } else if details.acks == 1 && broker != leader {
+            Verdict::new(Diagnosis::AcksOne).detail(msg!(cause_leader_changed, broker, leader))
         } else {
-            (details.acks == 1 && broker != leader).then_some(())?;
-            self.conclude(Diagnosis::AcksOne, msg!(cause_acks_one, broker, leader))
-        }
+            return None;
+        };
+        Some(verdict.for_client(self.producer_client(details)))
     }
 
     /// An election is recorded a moment after it has happened. Until then, the latest state is the one before it.
@@ -74,16 +76,19 @@ impl Chain<'_> {
         Some(steps.rfind(|step| step.at <= at && (&step.topic, step.partition) == (topic, *partition))?.after.clone())
     }
 
-    fn add_loss_events(&mut self, topic_partition: &PartitionKey, details: EntryDetails) -> Option<()> {
-        let (leader, epoch) = details.leader?;
+    fn add_loss_events(&mut self, topic_partition: &PartitionKey, details: EntryDetails) {
+        let Some((leader, epoch)) = details.leader else { return };
         let is_election = |kind: &EventKind| {
             let EventKind::BecameLeader { topic, partition, epoch: elected_epoch } = kind else { return false };
             (topic, *partition, *elected_epoch) == (&topic_partition.0, topic_partition.1, epoch)
         };
-        let elected = self.log.newest(u64::MAX, |line| line.node == Some(leader) && is_election(&line.what))?;
+        let Some(elected) = self.log.newest(u64::MAX, |line| line.node == Some(leader) && is_election(&line.what))
+        else {
+            return;
+        };
         self.add_event(elected);
         self.suggestion = self.suggest_against_loss(topic_partition, details, leader, elected.at_us);
-        let (pid, node) = (details.pid?, details.node?);
+        let (Some(pid), Some(node)) = (details.pid, details.node) else { return };
         // The broker that acknowledged them may have exited since.
         let ended = |line: &ottla_view::EventLine| {
             line.node == Some(node)
@@ -95,7 +100,7 @@ impl Chain<'_> {
         }
         if node == leader {
             // The same broker lost them, because they were not flushed yet.
-            return Some(());
+            return;
         }
         if details.acks != 0 {
             let subject = (&*partition_name(topic_partition), details.acks.into());
@@ -106,12 +111,11 @@ impl Chain<'_> {
         if let Some(line) = self.log.unreachable_cause(leader, node, sent_us, elected.at_us).or_else(slowed) {
             self.add_event(line);
         }
-        Some(())
     }
 
     /// Adds a retry after the producer received no response.
-    fn add_retry(&mut self, topic_partition: &PartitionKey, details: EntryDetails) -> Option<()> {
-        let (pid, node) = (details.pid?, details.node?);
+    fn add_retry(&mut self, topic_partition: &PartitionKey, details: EntryDetails) {
+        let (Some(pid), Some(node)) = (details.pid, details.node) else { return };
         self.suggestion = Some("enable.idempotence=true");
         self.add_client_event(
             details.outcome_at,
@@ -127,11 +131,16 @@ impl Chain<'_> {
             .filter(|hit| (details.first_attempt_at..details.outcome_at).contains(&hit.at));
         let hit = hits.find(|hit| (hit.api, hit.node, hit.client) == (ottla_wire::ApiKey::Produce, node, Some(pid)));
         let unreachable = || {
-            self.log.unreachable_cause(node, 0, details.first_attempt_at.as_micros(), details.outcome_at.as_micros())
+            self.log.unreachable_cause(
+                node,
+                CLIENTS,
+                details.first_attempt_at.as_micros(),
+                details.outcome_at.as_micros(),
+            )
         };
-        let line = hit.and_then(|hit| self.log.line(hit.event_id)).or_else(unreachable)?;
-        self.add_event(line);
-        Some(())
+        if let Some(line) = hit.and_then(|hit| self.log.line(hit.event_id)).or_else(unreachable) {
+            self.add_event(line);
+        }
     }
 }
 

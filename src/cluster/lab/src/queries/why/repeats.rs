@@ -1,6 +1,6 @@
 //! Explains the records that a reader has processed more than once.
 
-use super::{chain::Chain, losses::is_by_duration};
+use super::{chain::Chain, losses::is_by_duration, verdict::Verdict};
 use crate::{
     messages::msg,
     observers::{
@@ -24,68 +24,70 @@ impl Chain<'_> {
                 reader.and_then(|reader| stored.readers.get(reader)).iter().flat_map(|it| &it.repeats)
             {
                 unexplained = unexplained.saturating_sub(offsets.len());
-                self.explain_or_list(offsets.len(), now, |chain| chain.explain_repeat(&key, repeat));
+                self.explain_records(offsets.len(), now, |chain| chain.explain_repeat(&key, repeat));
             }
         }
         if unexplained > 0 {
-            self.explain_or_list(unexplained, now, |_| None);
+            self.explain_records(unexplained, now, |_| None);
         }
     }
 
-    fn explain_repeat(&mut self, key: &PartitionKey, repeat: &Repeat) -> Option<()> {
+    fn explain_repeat(&mut self, key: &PartitionKey, repeat: &Repeat) -> Option<Verdict> {
         match repeat {
             Repeat::Copy(offset) => self
                 .explain_ledger_entry(LedgerEntryKind::Duplicated, key, *offset)
-                .or_else(|| self.conclude(Diagnosis::ProducerRetry, msg!(cause_producer_retry))),
+                .or_else(|| Some(Verdict::new(Diagnosis::ProducerRetry))),
             Repeat::Rewind(jump) => self.explain_rewind(key, jump),
             Repeat::Overlap(pid) => {
                 self.explain_manual_assignment(*pid).or_else(|| self.explain_removal(*pid, u64::MAX))
             }
-            Repeat::Again(pid) => {
-                self.calls_a_service(*pid).then(|| self.conclude(Diagnosis::ServiceRetry, msg!(cause_service_retry)))?
-            }
+            Repeat::Again(pid) => self.calls_a_service(*pid).then(|| Verdict::new(Diagnosis::ServiceRetry)),
         }
     }
 
-    fn explain_rewind(&mut self, key: &PartitionKey, jump: &Jump) -> Option<()> {
+    fn explain_rewind(&mut self, key: &PartitionKey, jump: &Jump) -> Option<Verdict> {
         let JumpKind::Position(origin) = jump.kind else { return None };
         self.add_jump(key, jump);
         let policy = self.reset_policy(jump).filter(|policy| is_by_duration(policy)).unwrap_or("earliest");
         match (origin, jump.commit) {
-            (Origin::Seek, _) => self.conclude(Diagnosis::Seek, msg!(cause_seek_back)),
-            (Origin::OutOfRange, _) => self.conclude(Diagnosis::OutOfRange, msg!(cause_out_of_range_back, policy)),
+            (Origin::Seek, _) => Some(Verdict::new(Diagnosis::Seek).detail(msg!(cause_moved_back))),
+            (Origin::OutOfRange, _) => {
+                Some(Verdict::new(Diagnosis::ResetToStart).detail(msg!(cause_reset_policy, policy)))
+            }
             (Origin::Truncation, _) => None,
             (_, Some(commit)) if commit.offset > jump.to && self.is_transactional(commit.pid) => {
                 self.add_exit_or_pause(commit.pid);
-                self.conclude(Diagnosis::AbortedOffsets, msg!(cause_aborted_offsets))
+                Some(Verdict::new(Diagnosis::AbortedOffsets))
             }
             (Origin::NoCommit, Some(_)) => {
-                self.conclude(Diagnosis::OffsetsExpired, msg!(cause_offsets_expired_back, policy))
+                Some(Verdict::new(Diagnosis::OffsetsExpired).detail(msg!(cause_reset_policy, policy)))
             }
             (Origin::Committed, Some(commit)) if commit.offset > jump.to => None,
             (Origin::Committed, Some(commit))
                 if commit.is_reset && !commit.is_used && jump.from != Some(commit.offset) =>
             {
-                self.conclude(Diagnosis::OffsetsReset, msg!(cause_reset_back))
+                Some(Verdict::new(Diagnosis::OffsetsReset).detail(msg!(cause_moved_back)))
             }
             (Origin::Committed, Some(commit)) if commit.is_one_short && jump.from == Some(commit.offset + 1) => {
-                self.conclude(Diagnosis::CommittedOneShort, msg!(cause_one_short))
+                Some(Verdict::new(Diagnosis::CommittedOneShort))
             }
             _ => self.explain_missing_commit(jump),
         }
     }
 
     /// Explains a partition that two consumers read at once, if one of them has never joined the group.
-    fn explain_manual_assignment(&mut self, pid: ottla_world::Pid) -> Option<()> {
-        self.lab.activity.members().get(pid).is_none().then_some(())?;
+    fn explain_manual_assignment(&mut self, pid: ottla_world::Pid) -> Option<Verdict> {
+        if self.lab.activity.members().get(pid).is_some() {
+            return None;
+        }
         self.add_start(pid);
-        self.conclude(Diagnosis::ManualAssignment, msg!(cause_manual_assignment))
+        Some(Verdict::new(Diagnosis::ManualAssignment))
     }
 
     /// Explains why the previous consumer did not commit what it had processed.
-    fn explain_missing_commit(&mut self, jump: &Jump) -> Option<()> {
+    fn explain_missing_commit(&mut self, jump: &Jump) -> Option<Verdict> {
         let pid = jump.previous?;
-        let exit = self.exit_of(pid).filter(|(at, _)| *at <= jump.at);
+        let exit = self.lab.exit_of(pid).filter(|(at, _)| *at <= jump.at);
         // A consumer that was killed times out too, but only afterwards.
         let until = exit.map_or(jump.at, |(at, _)| at);
         let is_recent = |at_us: u64| jump.commit.is_none_or(|commit| commit.at.as_micros() <= at_us);
@@ -93,18 +95,15 @@ impl Chain<'_> {
             return self.explain_removal(pid, until.as_micros());
         }
         let Some((_, code)) = exit else {
-            if self.explain_manual_assignment(pid).is_some() {
-                return Some(());
-            }
-            let group = self.lab.activity.members().get(pid)?.group.clone();
-            self.last_rebalance(&group, jump.at.as_micros()).into_iter().for_each(|line| self.add_event(line));
-            return self.conclude(Diagnosis::RevokedBeforeCommit, msg!(cause_revoked_before_commit));
+            let Some(member) = self.lab.activity.members().get(pid) else { return self.explain_manual_assignment(pid) };
+            self.add_last_rebalance(&member.group, jump.at.as_micros());
+            return Some(Verdict::new(Diagnosis::RevokedBeforeCommit));
         };
         self.add_exit_or_pause(pid);
         self.suggestion = self.calls_a_service(pid).then_some("--idempotent");
-        match CLEAN_EXITS.contains(&code) {
-            true => self.conclude(Diagnosis::NotCommitted, msg!(cause_exit_without_commit)),
-            false => self.conclude(Diagnosis::CrashBeforeCommit, msg!(cause_crash_before_commit)),
-        }
+        Some(match CLEAN_EXITS.contains(&code) {
+            true => self.verdict_for(pid, Diagnosis::NotCommitted).detail(msg!(cause_exited)),
+            false => Verdict::new(Diagnosis::CrashBeforeCommit),
+        })
     }
 }

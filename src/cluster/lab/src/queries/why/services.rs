@@ -26,46 +26,63 @@ pub(super) fn is_schema_error(diagnostic: &LoggedDiagnostic) -> bool {
         .any(|error| diagnostic.line.contains(error) || diagnostic.cause.exceptions.iter().any(|class| class == error))
 }
 
+/// A cause that is an event of the log, or a state at a time.
+enum Step<'a> {
+    Event(&'a EventLine),
+    State(u64, ServiceEvent, String),
+}
+
 impl<'a> Chain<'a> {
-    /// Explains the newest event with this text.
-    pub(super) fn explain_service_event(&mut self, text: &str) -> Option<()> {
-        let event = self.log.newest(self.now_us(), |line| line.text == text)?;
-        match event.what {
-            EventKind::Service(ServiceEvent::TaskFailed) => self.explain_failed_task(event),
-            EventKind::Service(ServiceEvent::SchemaRejected) => self.explain_rejected_schema(event),
+    /// Adds the causes of the newest event with this text.
+    pub(super) fn add_service_event_causes(&mut self, text: &str) {
+        let Some(event) = self.log.newest(self.now_us(), |line| line.text == text) else { return };
+        let steps = match event.what {
+            EventKind::Service(ServiceEvent::TaskFailed) => self.failed_task(event),
+            EventKind::Service(ServiceEvent::SchemaRejected) => self.rejected_schema(event),
             EventKind::Streams { pid, event: StreamsEvent::LateRecordDropped(_), .. } => {
-                self.explain_late_record(Pid(pid), event.at_us, None)
+                self.late_record(Pid(pid), event.at_us, None)
             }
             _ => None,
+        };
+        self.add_steps(steps.unwrap_or_default());
+    }
+
+    fn add_steps(&mut self, steps: Vec<Step<'a>>) {
+        for step in steps {
+            match step {
+                Step::Event(line) => self.add_event(line),
+                Step::State(at_us, kind, text) => self.add_state(at_us, kind, text),
+            }
         }
     }
 
-    /// Explains a line that a program printed, if it is about one of these problems.
-    pub(super) fn explain_service_diagnostic(&mut self, diagnostic: &LoggedDiagnostic) -> Option<()> {
+    /// Adds the causes of a line that a program printed, if it is about one of these problems.
+    pub(super) fn add_service_diagnostic_causes(&mut self, diagnostic: &LoggedDiagnostic) {
         let at_us = diagnostic.at.as_micros();
         let recent = |kind| {
             let line = self.log.newest(at_us, |line| line.what == EventKind::Service(kind));
             line.filter(|line| at_us - line.at_us <= REPORT_DELAY_US)
         };
-        if StreamsMessage::LateRecord.is_in(&diagnostic.line) {
-            self.explain_late_record(diagnostic.pid, at_us, Some(&diagnostic.line))
+        let steps = if StreamsMessage::LateRecord.is_in(&diagnostic.line) {
+            self.late_record(diagnostic.pid, at_us, Some(&diagnostic.line))
         } else if self.lab.activity.is_service(diagnostic.pid) {
-            self.explain_failed_task(recent(ServiceEvent::TaskFailed).filter(|line| line.at_us == at_us)?)
+            recent(ServiceEvent::TaskFailed).filter(|line| line.at_us == at_us).and_then(|line| self.failed_task(line))
         } else if is_schema_error(diagnostic) {
             match recent(ServiceEvent::SchemaRejected) {
-                Some(event) => self.explain_rejected_schema(event),
-                None => self.explain_unknown_magic_byte(diagnostic.pid, at_us),
+                Some(event) => self.rejected_schema(event),
+                None => self.unknown_magic_byte(diagnostic.pid, at_us),
             }
         } else {
             None
-        }
+        };
+        self.add_steps(steps.unwrap_or_default());
     }
 
     fn pids(&self) -> impl Iterator<Item = Pid> + use<'a> {
         self.lab.world().processes().map(|info| info.pid)
     }
 
-    fn explain_failed_task(&mut self, event: &EventLine) -> Option<()> {
+    fn failed_task(&self, event: &'a EventLine) -> Option<Vec<Step<'a>>> {
         let is_reported = |task: &ConnectTask| {
             let Some(class) = task.error.as_ref().and_then(|error| error.class.rsplit('.').next()) else {
                 return false;
@@ -78,10 +95,10 @@ impl<'a> Chain<'a> {
         let task = workers.iter().flat_map(|worker| &worker.tasks).find(|task| is_reported(task))?;
         let (error, kind) = (task.error.as_ref()?, ServiceEvent::TaskFailed);
         let message = error.cause.as_ref().unwrap_or(&error.message).lines().next().unwrap_or_default();
-        self.add_event(event);
+        let mut steps = vec![Step::Event(event)];
         let Some(record) = task.records.last().filter(|record| record.outcome == RecordOutcome::Failed) else {
-            self.add_state(event.at_us, kind, msg!(why_task_error, message));
-            return Some(());
+            steps.push(Step::State(event.at_us, kind, msg!(why_task_error, message)));
+            return Some(steps);
         };
         let stage = record.error_stage.as_deref().unwrap_or_default();
         if matches!(stage, "KEY_CONVERTER" | "VALUE_CONVERTER" | "HEADER_CONVERTER" | "TRANSFORMATION") {
@@ -91,32 +108,25 @@ impl<'a> Chain<'a> {
             let tolerates =
                 |(key, value): &(String, String)| key == "errors.tolerance" && value.eq_ignore_ascii_case("all");
             if config.is_some_and(|config| !config.iter().any(tolerates)) {
-                self.add_state(event.at_us, kind, msg!(why_no_tolerance).to_owned());
+                steps.push(Step::State(event.at_us, kind, msg!(why_no_tolerance).to_owned()));
             }
         }
-        self.add_state(event.at_us, kind, msg!(why_stage_failed, stage, message));
+        steps.push(Step::State(event.at_us, kind, msg!(why_stage_failed, stage, message)));
         if let Some((partition, offset)) = record.position {
-            self.add_produce_event(kind, &record.topic, partition, offset);
+            steps.extend(self.production(kind, &record.topic, partition, offset));
         }
-        Some(())
+        Some(steps)
     }
 
-    /// Adds the moment at which a record was acknowledged, if that is known.
-    fn add_produce_event(&mut self, kind: ServiceEvent, topic: &str, partition: i32, offset: i64) {
+    /// The moment at which a record was acknowledged, if that is known.
+    fn production(&self, kind: ServiceEvent, topic: &str, partition: i32, offset: i64) -> Option<Step<'a>> {
         let mut written = self.lab.activity.record_history().written().iter();
-        if let Some(entry) =
-            written.rfind(|entry| (entry.topic.as_str(), entry.partition, entry.offset) == (topic, partition, offset))
-        {
-            self.add_state(
-                entry.at.as_micros(),
-                kind,
-                msg!(why_produced, topic, partition, offset, value = entry.value),
-            );
-        }
+        let entry = written.rfind(|it| (it.topic.as_str(), it.partition, it.offset) == (topic, partition, offset))?;
+        Some(Step::State(entry.at.as_micros(), kind, msg!(why_produced, topic, partition, offset, value = entry.value)))
     }
 
-    /// Explains the record that `warning` is about, or else the newest late one.
-    fn explain_late_record(&mut self, pid: Pid, at_us: u64, warning: Option<&str>) -> Option<()> {
+    /// The causes of the record that `warning` is about, or else the newest late one.
+    fn late_record(&self, pid: Pid, at_us: u64, warning: Option<&str>) -> Option<Vec<Step<'a>>> {
         let instance = self.lab.streams_instance(pid)?;
         let (view, arrival, window) = instance.tasks.iter().flat_map(|task| &task.windows).find_map(|view| {
             let mut late = view.arrivals.iter().rev().filter(|arrival| arrival.late > 0);
@@ -138,13 +148,14 @@ impl<'a> Chain<'a> {
         let seconds = |timestamp_ms: i64| timestamp_ms.rem_euclid(DAY_MS) / 1000;
         let (start, end, grace) = (seconds(window.start_ms), seconds(window.end_ms), view.grace_ms / 1000);
         let kind = ServiceEvent::RecordSkipped;
-        self.add_state(at_us, kind, msg!(why_late_dropped, key = window.key, time = seconds(arrival.timestamp_ms)));
-        self.add_state(at_us, kind, msg!(why_window_closed, start, end, grace));
-        self.add_state(at_us, kind, msg!(why_stream_time, time = seconds(arrival.stream_time_ms)));
-        Some(())
+        Some(vec![
+            Step::State(at_us, kind, msg!(why_late_dropped, key = window.key, time = seconds(arrival.timestamp_ms))),
+            Step::State(at_us, kind, msg!(why_window_closed, start, end, grace)),
+            Step::State(at_us, kind, msg!(why_stream_time, time = seconds(arrival.stream_time_ms))),
+        ])
     }
 
-    fn explain_rejected_schema(&mut self, event: &EventLine) -> Option<()> {
+    fn rejected_schema(&self, event: &'a EventLine) -> Option<Vec<Step<'a>>> {
         let is_reported =
             |row: &SubjectRow| SchemaFact::Rejected { subject: row.name.clone() }.to_string() == event.text;
         let registries = self.pids().filter_map(|pid| registry_of(self.lab.world(), pid));
@@ -152,8 +163,12 @@ impl<'a> Chain<'a> {
         // The subject's last rejected schema belongs to this event only if no later rejection was logged.
         self.log.newest(self.now_us(), |line| line.text == event.text).filter(|latest| latest.id == event.id)?;
         let (rejected, kind) = (subject.rejected.last()?, ServiceEvent::SchemaRejected);
-        self.add_event(event);
-        self.add_state(event.at_us, kind, msg!(why_compatibility, subject = subject.name, level = rejected.level));
+        let mut steps = vec![Step::Event(event)];
+        steps.push(Step::State(
+            event.at_us,
+            kind,
+            msg!(why_compatibility, subject = subject.name, level = rejected.level),
+        ));
         for reason in &rejected.reasons {
             let direction = if reason.is_backward { "backward" } else { "forward" };
             let (version, error) = (reason.version, &reason.error_type);
@@ -163,12 +178,12 @@ impl<'a> Chain<'a> {
                 }
                 _ => msg!(why_incompatible, direction, version, error),
             };
-            self.add_state(event.at_us, kind, text);
+            steps.push(Step::State(event.at_us, kind, text));
         }
-        Some(())
+        Some(steps)
     }
 
-    fn explain_unknown_magic_byte(&mut self, pid: Pid, at_us: u64) -> Option<()> {
+    fn unknown_magic_byte(&self, pid: Pid, at_us: u64) -> Option<Vec<Step<'a>>> {
         let used = self.lab.activity.schema_uses().iter().rfind(|entry| entry.pid == pid.0 && !entry.is_writer)?;
         // Any other error already says all that is known.
         used.error.as_ref().filter(|error| is_magic_byte_error(error))?;
@@ -182,8 +197,8 @@ impl<'a> Chain<'a> {
         let record = fetched.find(|entry| !entry.is_tombstone && !entry.value.starts_with('\0'))?;
         let (topic, partition, offset, kind) =
             (&used.topic, record.partition, record.offset, ServiceEvent::SchemaRegistered);
-        self.add_state(at_us, kind, msg!(why_unframed, topic, partition, offset));
-        self.add_produce_event(kind, topic, partition, offset);
-        Some(())
+        let mut steps = vec![Step::State(at_us, kind, msg!(why_unframed, topic, partition, offset))];
+        steps.extend(self.production(kind, topic, partition, offset));
+        Some(steps)
     }
 }

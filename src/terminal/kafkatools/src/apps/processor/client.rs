@@ -2,7 +2,7 @@
 
 use super::options::{CommitStrategy, Options};
 use crate::{
-    apps::settings::{ClientSettings, Library, describe_config_error},
+    apps::settings::{ClientSettings, describe_config_error},
     librdkafka::{Role, consumer_settings},
 };
 use ottla_client::{
@@ -10,7 +10,7 @@ use ottla_client::{
     RdConsumer, RdMessage, Rebalance, RebalanceKind, TopicPartition,
     flow::{Handling, Reporting},
 };
-use ottla_java::Tool;
+use ottla_java::{Library, Tool};
 use ottla_wire::config::ConfigKind;
 use ottla_world::{Context, Input, Time};
 use std::collections::BTreeMap;

@@ -11,13 +11,13 @@ use crate::{
         app::{App, AppInfo, describe_error},
         crash::{Crash, CrashPoint},
         http::{AttemptResult, Failure, RetryingClient},
-        settings::{ClientSettings, Library, describe_config_error},
+        settings::{ClientSettings, describe_config_error},
     },
     messages::msg,
 };
 use ottla_client::flow::Handling;
 use ottla_client::{ConsumerEvent, ConsumerRecord, OffsetAndMetadata, Producer, TopicPartition};
-use ottla_java::{Clients, Tool, options::Parsed};
+use ottla_java::{Clients, Library, Tool, options::Parsed};
 use ottla_wire::config::ConfigKind;
 use ottla_world::{Input, Signal, Time};
 use std::{
@@ -54,6 +54,8 @@ pub(crate) struct Processor<J> {
     options: Options,
     consumer: Client,
     service: RetryingClient,
+    /// When the first of the attempts began that the service has not answered.
+    awaits_service_since: Option<Time>,
     dead_letters: Option<DeadLetters>,
     stage: Stage,
     /// The records from the last poll that are still waiting to be processed.
@@ -93,6 +95,7 @@ impl<J: Job> App for Processor<J> {
         Ok(Processor {
             job,
             service: RetryingClient::new(address),
+            awaits_service_since: None,
             options,
             consumer,
             dead_letters: dead_letters.transpose().map_err(describe_config_error)?,
@@ -153,7 +156,8 @@ impl<J: Job> App for Processor<J> {
 
     fn clients(&self) -> Clients<'_> {
         let dlq = self.dead_letters.as_ref().map(DeadLetters::clients).unwrap_or_default();
-        Clients { consumer: Some(self.consumer.inner()), ..dlq }
+        let (library, awaits_service_since) = (self.options.library.unwrap_or_default(), self.awaits_service_since);
+        Clients { consumer: Some(self.consumer.inner()), library, awaits_service_since, ..dlq }
     }
 }
 
@@ -250,6 +254,7 @@ impl<J: Job> Processor<J> {
         match (self.job.check(record), self.options.on_error, &mut self.dead_letters) {
             (Ok(()), ..) => {
                 self.service.call(tool.cx, self.job.request(&self.current));
+                self.awaits_service_since.get_or_insert(tool.cx.now());
                 self.stage = Stage::AwaitingResponse;
                 false
             }
@@ -349,6 +354,7 @@ impl<J: Job> Processor<J> {
     /// crashed the program.
     fn mark_processed(&mut self, tool: &mut Tool<'_, '_>) -> bool {
         self.stage = Stage::Next;
+        self.awaits_service_since = None;
         if Crash::crash_if_due(self.options.crash, tool, CrashPoint::AfterProcessing, self.current_range()) {
             return false;
         }

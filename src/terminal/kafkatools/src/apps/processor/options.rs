@@ -4,11 +4,14 @@ use crate::{
     apps::{
         app::{choice, number, text},
         crash::{Crash, CrashPoint},
-        settings::{ClientSettings, Library},
+        settings::{ClientSettings, read_library},
     },
     messages::msg,
 };
-use ottla_java::options::{Kind, OptionSpec, Parsed, required_arg};
+use ottla_java::{
+    Library,
+    options::{Kind, OptionSpec, Parsed, required_arg},
+};
 
 /// `--commit`.
 pub(super) const COMMIT: OptionSpec =
@@ -83,7 +86,7 @@ impl Options {
             none if none.is_empty() => format!("{topic}-dead-letters"),
             given => given,
         };
-        let library = Library::read(parsed)?;
+        let library = read_library(parsed)?;
         let is_spring = library == Some(Library::Spring);
         let is_auto =
             settings.of_consumer("enable.auto.commit").map_or(!is_spring, |it| it.eq_ignore_ascii_case("true"));

@@ -3,7 +3,7 @@
 use crate::{
     apps::{
         app::{App, AppInfo, describe_error, number, text},
-        settings::{ClientSettings, Library, describe_config_error},
+        settings::{ClientSettings, describe_config_error, read_library},
     },
     librdkafka::{Limits, Role, producer_settings},
     messages::msg,
@@ -13,7 +13,7 @@ use ottla_client::{
     {JavaError, TopicPartition, TopicState, flow::FlowFact},
 };
 use ottla_java::{
-    Clients, Tool,
+    Clients, Library, Tool,
     options::{Kind, OptionSpec, Parsed, flag, required_arg},
 };
 use ottla_wire::config::ConfigKind;
@@ -134,7 +134,9 @@ impl<M: Generator> App for Source<M> {
     }
 
     fn clients(&self) -> Clients<'_> {
-        Clients::writing(&self.producer, &self.topic)
+        let clients = Clients::writing(&self.producer, &self.topic);
+        let Some(limits) = &self.limits else { return clients };
+        Clients { library: Library::Librdkafka, partitioner: Some(limits.partitioner.name()), ..clients }
     }
 }
 
@@ -244,7 +246,7 @@ fn configure(
     name: &str,
 ) -> Result<(BTreeMap<String, String>, Option<Limits>), String> {
     let settings = ClientSettings::read(tool, parsed)?;
-    if Library::read(parsed)? != Some(Library::Librdkafka) {
+    if read_library(parsed)? != Some(Library::Librdkafka) {
         return Ok((settings.for_client(ConfigKind::Producer, &[("client.id", name)]), None));
     }
     let config = settings.for_librdkafka(Role::Producer, &[])?;

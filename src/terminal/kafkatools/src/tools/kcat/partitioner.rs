@@ -31,18 +31,24 @@ fn fnv1a(bytes: &[u8]) -> u32 {
 }
 
 impl Partitioner {
+    const NAMES: [(Partitioner, &str); 7] = [
+        (Partitioner::Random, "random"),
+        (Partitioner::Consistent, "consistent"),
+        (Partitioner::ConsistentRandom, "consistent_random"),
+        (Partitioner::Murmur2, "murmur2"),
+        (Partitioner::Murmur2Random, "murmur2_random"),
+        (Partitioner::Fnv1a, "fnv1a"),
+        (Partitioner::Fnv1aRandom, "fnv1a_random"),
+    ];
+
     /// Looks up a partitioner by its librdkafka name.
     pub fn named(name: &str) -> Option<Partitioner> {
-        Some(match name {
-            "random" => Partitioner::Random,
-            "consistent" => Partitioner::Consistent,
-            "consistent_random" => Partitioner::ConsistentRandom,
-            "murmur2" => Partitioner::Murmur2,
-            "murmur2_random" => Partitioner::Murmur2Random,
-            "fnv1a" => Partitioner::Fnv1a,
-            "fnv1a_random" => Partitioner::Fnv1aRandom,
-            _ => return None,
-        })
+        Self::NAMES.into_iter().find(|(_, known)| *known == name).map(|(partitioner, _)| partitioner)
+    }
+
+    /// Its librdkafka name.
+    pub fn name(self) -> &'static str {
+        Self::NAMES[self as usize].1
     }
 
     /// The key's partition, or `None` if the caller should choose one at random or there are no partitions.

@@ -98,6 +98,8 @@ impl Main for Kcat {
             Some((Mode::Consume, topic)) => Clients { source: Some(topic), ..Clients::default() },
             _ => Clients::default(),
         };
+        let partitioner = self.options.as_ref().map(|options| options.settings.partitioner.name());
+        let base = Clients { library: ottla_java::Library::Librdkafka, partitioner, ..base };
         match &self.phase {
             Phase::Produce(producing) => Clients { producer: Some(producing.producer()), ..base },
             Phase::Consume(consuming) => Clients { consumer: Some(consuming.consumer()), ..base },

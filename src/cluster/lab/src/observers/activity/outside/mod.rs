@@ -108,9 +108,3 @@ fn forget_deleted_topics(activity: &mut Activity, line: &EventLine) {
         }
     }
 }
-
-impl Activity {
-    pub(crate) fn has_outside_members(&self, group: &str) -> bool {
-        self.outside.as_ref().is_some_and(|outside| outside.groups.contains_key(group))
-    }
-}

@@ -1,9 +1,11 @@
 //! Follows a topic's records from `send` to each reader. [`ottla_view::CountKind`] defines the counts.
 
+mod backlog;
 mod progress;
 mod sends;
 mod stored;
 
+pub(crate) use backlog::{Backlog, Sample};
 pub(crate) use progress::{Commit, Jump, JumpKind, Progress, Repeat};
 pub(crate) use sends::{Failure, FailureKind, MAX_SAMPLES, samples_of};
 pub(crate) use stored::{Gone, Stored};
@@ -23,8 +25,6 @@ const BUSY_PER_S: u64 = 8;
 const BUSY_MS: u64 = 30_000;
 /// A reader's rate is the mean of this many seconds, because slow replication delivers records in bursts.
 const RATE_WINDOW_S: usize = 4;
-/// A reader is compared with the producers over one to two such periods.
-const TREND_MS: u64 = 5_000;
 
 /// How far a commit request has got.
 #[derive(Clone, Copy, Debug)]
@@ -69,9 +69,7 @@ pub(crate) struct ReaderState {
     /// Its running consumers.
     pub(crate) pids: OrderedSet<Pid>,
     meter: Meter,
-    read: u64,
-    /// Two earlier times, each with the numbers of records that had been sent and read.
-    trend: [(Time, u64, u64); 2],
+    pub(crate) backlog: Backlog,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -81,6 +79,7 @@ pub(crate) struct Flow {
     pub(crate) readers: OrderedMap<Reader, ReaderState>,
     meter: Meter,
     busy_until: Time,
+    next_sample_at: Time,
 }
 
 impl Flow {
@@ -96,6 +95,7 @@ impl Flow {
     }
 
     pub(super) fn observe(&mut self, at: Time, pid: Pid, fact: &FlowFact) {
+        self.sample_backlogs(at);
         match fact {
             FlowFact::Queued { count, .. } => {
                 self.sends.sent += count;
@@ -117,9 +117,8 @@ impl Flow {
                 self.sends.fail(Failure { at, pid, partition: batch.map(|it| it.0), kind, records, samples });
             }
             FlowFact::Positioned { reader: info, partition, offset, origin } => {
-                let sent = self.sends.sent;
                 let (reader, state) = self.join(pid, info);
-                state.trend = [(at, sent, state.read); 2];
+                state.backlog.samples.clear();
                 let progress = self.stored(partition.partition).progress(&reader, info.reads_committed);
                 // Someone who only looks at a topic has not lost what came before.
                 if matches!(reader, Reader::Program(_)) && progress.cursor.is_none() {
@@ -129,22 +128,21 @@ impl Flow {
                 progress.position(at, pid, *offset, *origin);
             }
             FlowFact::Read { reader: info, partition, offsets, epoch, age_ms, handling } => {
-                let (sent, count) = (self.sends.sent, offsets.end.abs_diff(offsets.start));
                 let (reader, state) = self.join(pid, info);
-                if at.millis_since(state.trend[1].0) >= TREND_MS {
-                    state.trend = [state.trend[1], (at, sent, state.read)];
-                }
-                state.read += count;
-                state.meter.add(at, count);
+                state.meter.add(at, offsets.end.abs_diff(offsets.start));
                 let stored = self.stored(partition.partition);
                 let progress = stored.progress(&reader, info.reads_committed);
                 progress.advance(at, pid, offsets, *handling);
                 if handling.is_done() {
-                    if !progress.outstanding.within(offsets.start..offsets.start + 1).is_empty() {
+                    let is_new = !progress.outstanding.within(offsets.start..offsets.start + 1).is_empty();
+                    if is_new {
                         progress.longest_delay_ms = progress.longest_delay_ms.max(*age_ms);
                     }
                     let kept = stored.process_gone(&reader, *epoch, offsets.clone());
                     stored.process(&reader, pid, kept, *handling);
+                    if !is_new && let Some(state) = self.readers.get_mut(&reader) {
+                        state.backlog.samples.clear();
+                    }
                 }
             }
         }
@@ -233,12 +231,6 @@ impl Flow {
         }
     }
 
-    /// A recent time, and how many records have been sent and read since then.
-    pub(crate) fn trend(&self, reader: &Reader) -> Option<(Time, u64, u64)> {
-        let ReaderState { trend: [(since, sent, read), _], read: now, .. } = self.readers.get(reader)?;
-        Some((*since, self.sends.sent - sent, now - read))
-    }
-
     /// The partitions in which a marker is due.
     pub(super) fn with_open_transactions(&self) -> impl Iterator<Item = i32> {
         self.partitions.iter().filter(|(_, stored)| !stored.open.is_empty()).map(|(partition, _)| *partition)
@@ -309,6 +301,7 @@ impl Flow {
             sent_per_s: self.meter.at(now).counts[1],
             read_per_s: state.map_or(0, |state| state.meter.at(now).mean_per_s()),
             is_busy: now < self.busy_until,
+            warnings: Vec::new(),
         }
     }
 }

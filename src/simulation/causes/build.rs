@@ -1,0 +1,5 @@
+//! Compiles the messages of this crate.
+
+fn main() {
+    ottla_catalog::generate("causes");
+}
