@@ -13,6 +13,13 @@
   <dependencies>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-kafka</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-streams</artifactId></dependency>
+    <!-- Only in full-classpath.txt, because it would slow down the start of every Spring application. -->
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-stream-binder-kafka</artifactId>
+      <version>5.1.1</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
   <build>
     <directory>${project.basedir}/../../target/applications/build</directory>
@@ -28,7 +35,15 @@
         <executions>
           <execution>
             <goals><goal>build-classpath</goal></goals>
-            <configuration><outputFile>${project.build.directory}/classpath.txt</outputFile></configuration>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/classpath.txt</outputFile>
+            </configuration>
+          </execution>
+          <execution>
+            <id>full</id>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration><outputFile>${project.build.directory}/full-classpath.txt</outputFile></configuration>
           </execution>
         </executions>
       </plugin>

@@ -1,6 +1,7 @@
 """Checks that `ottla test` gives the right verdict for each application in cases.toml."""
 
 import argparse
+import json
 import os
 import shutil
 import signal
@@ -54,6 +55,9 @@ class Case:
     flags: str = ""
     guarantee: str = "at-least-once"
     wrapper: list[str] = field(default_factory=list)
+    classpath: str = "classpath.txt"
+    staging: list[str] | None = None
+    runs_all: bool = False
 
     @property
     def report(self) -> Path:
@@ -101,20 +105,40 @@ def check(case: Case, status: int, output: str) -> list[str]:
     return problems
 
 
-def run(case: Case, ottla: str, classpath: str) -> tuple[list[str], float]:
-    """Runs a case, and returns its problems and its duration in seconds."""
+def run(case: Case, ottla: str) -> tuple[list[str], float]:
+    """Runs a case, beside a second cluster if it has one, and returns its problems and its duration in seconds."""
+    start = time.monotonic()
+    environment = {**os.environ, "STATE": str(case.report / "state.txt")}
+    if case.java:
+        libraries = (BUILD / case.classpath).read_text().strip()
+        environment["CLASSPATH"] = f"{BUILD / 'classes'}{os.pathsep}{libraries}"
+    if case.staging is None:
+        return run_test(case, ottla, environment), time.monotonic() - start
+    serve = [ottla, "serve", "--json", "--base-port", "0", "--exit-with-parent", "--brokers", "1"]
+    with subprocess.Popen(serve, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as server:
+        try:
+            environment["STAGING"] = json.loads(next(iter(server.stdout or [])))["bootstrap_servers"]
+            problems = run_test(case, ottla, environment)
+            topics = subprocess.check_output([PYTHON, HERE / "topics.py"], env=environment, text=True).split()
+        finally:
+            server.kill()
+    if topics != case.staging:
+        problems.append(f"the second cluster's topics: expected {case.staging}, got {topics}")
+    return problems, time.monotonic() - start
+
+
+def run_test(case: Case, ottla: str, environment: dict[str, str]) -> list[str]:
+    """Runs `ottla test`, and returns the case's problems."""
     shutil.rmtree(case.report, ignore_errors=True)
     case.report.mkdir(parents=True)
     command = [ottla, "test", "--guarantee", case.guarantee]
     command += ["--send", SEND] if case.script == "service.py" else ["--input", "orders"]
     command += [option.replace("{here}", str(HERE)).replace("{python}", str(PYTHON)) for option in case.options]
     command += [*case.flags.split(), "--base-port", "0", "--report", str(case.report)]
-    for scenario in case.expected:
+    for scenario in [] if case.runs_all else case.expected:
         command += ["--scenario", scenario]
     command += ["--", *case.command]
     output = case.report / "output.txt"
-    environment = {**os.environ, "CLASSPATH": classpath, "STATE": str(case.report / "state.txt")}
-    start = time.monotonic()
     with (
         output.open("wb") as log,
         subprocess.Popen(
@@ -132,16 +156,15 @@ def run(case: Case, ottla: str, classpath: str) -> tuple[list[str], float]:
                 process.wait(STOP_TIMEOUT_S)
             except subprocess.TimeoutExpired:
                 process.kill()
-    return problems, time.monotonic() - start
+    return problems
 
 
-def java_classpath(*, build: bool) -> str:
+def prepare_java(*, build: bool) -> None:
     environment = {"MAVEN_OPTS": " ".join(JVM_OPTIONS), **os.environ}
     if build and subprocess.call(["mvn", "--batch-mode", "--quiet", "compile"], cwd=HERE, env=environment) != 0:
         sys.exit("the applications do not compile")
     if not (BUILD / "classpath.txt").exists():
         sys.exit("the applications are not built; run without --no-build")
-    return f"{BUILD / 'classes'}{os.pathsep}{(BUILD / 'classpath.txt').read_text().strip()}"
 
 
 def main() -> int:
@@ -162,12 +185,13 @@ def main() -> int:
         parser.error("--jobs must be at least 1")
     cases = [Case(name, **table) for name, table in tables.items() if name in options.names or not options.names]
     cases = [case for case in cases if case.python or not options.python]
-    classpath = java_classpath(build=not options.no_build) if any(case.java for case in cases) else ""
+    if any(case.java for case in cases):
+        prepare_java(build=not options.no_build)
 
     failed = 0
     pool = ThreadPoolExecutor(options.jobs)
     try:
-        runs = {pool.submit(run, case, str(Path(ottla).resolve()), classpath): case for case in cases}
+        runs = {pool.submit(run, case, str(Path(ottla).resolve())): case for case in cases}
         for finished in as_completed(runs):
             case, (problems, seconds) = runs[finished], finished.result()
             print(f"{'FAIL' if problems else 'ok':4}  {case.name:30} {seconds:4.0f} s", flush=True)

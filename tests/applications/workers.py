@@ -15,7 +15,8 @@ from confluent_kafka import Consumer, Producer, TopicPartition
 STYLE = set(sys.argv[2:])
 STATE = Path(os.environ["STATE"])
 BROKERS = {"bootstrap.servers": os.environ["BOOTSTRAP_SERVERS"]}
-producer = Producer({**BROKERS, "enable.idempotence": "unchecked" not in STYLE, "linger.ms": 0})
+OUTPUT_BROKERS = {"bootstrap.servers": os.environ["STAGING"]} if "own-address" in STYLE else BROKERS
+producer = Producer({**OUTPUT_BROKERS, "enable.idempotence": "unchecked" not in STYLE, "linger.ms": 0})
 
 
 def send(key, value, headers=None):

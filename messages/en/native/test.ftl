@@ -6,7 +6,7 @@ test-help =
       ottla test --input orders --output invoices -- java -jar billing.jar
       ottla test --output orders --send 'curl -fsS localhost:$SERVER_PORT/orders --json "$OTTLA_VALUE"' -- java -jar shop.jar
 
-    The command gets BOOTSTRAP_SERVERS, SPRING_KAFKA_BOOTSTRAP_SERVERS, OTTLA_INSTANCE (1 or 2) and SERVER_PORT (0, or a free
+    The command gets BOOTSTRAP_SERVERS and its equivalents for Spring, OTTLA_INSTANCE (1 or 2) and SERVER_PORT (0, or a free
     port with --send). It must stay in the foreground, and is restarted whenever it exits.
 
     Without --records, the input is 200 orders. The first has the key order-101 and the value
@@ -82,19 +82,19 @@ test-warning-title-skipped = Line { $line } ({ $title }) is a title row, and was
 ## Why there is no verdict
 
 test-cannot-start = Cannot run { $program }: { $error }. Write the program and its arguments after --, without quotes around them all.
-test-start-silent = Your application did not connect to { $address } within { $seconds } seconds. It must take its brokers from the variable BOOTSTRAP_SERVERS, or use that address. If it takes requests, use --send instead of --input. If it only starts slowly, raise --timeout.
+test-start-silent = Your application did not connect to { $address } within { $seconds } seconds. It probably has the address of another cluster, and may be using that one. It must take its brokers from the variable BOOTSTRAP_SERVERS, or use the test's address. If it takes requests, use --send instead of --input. If it only starts slowly, raise --timeout.
 test-start-tls = Something connected, but sent no Kafka request. Your application probably uses TLS. Set security.protocol=PLAINTEXT for the test.
 test-start-sasl = Your application tried to log in with SASL. Set security.protocol=PLAINTEXT for the test.
 test-start-share-group = Your application uses a share group. The test supports only consumers that have offsets.
 test-start-exited = Your application exited ({ $status }) before it accepted a request. It must stay in the foreground.
-test-start-not-accepting = The command of --send did not succeed within { $seconds } seconds. Your application must listen on the port that it uses, such as SERVER_PORT, and accept the input, which --records can replace. { $reason }
+test-start-not-accepting = The command of --send did not succeed within { $seconds } seconds. Your application must listen on the port that it uses, such as SERVER_PORT, and accept the input, which --records can replace.
 test-removed-version = Your application sent { $api } version { $version }, which Kafka { $kafka } does not support, so the broker closed the connection. Upgrade its Kafka client, or pass --kafka-version 3.9.
 test-goka = Your application uses Goka, which needs its input partitioned by the FNV-1a hash of the key. Pass --partitioner fnv1a.
 test-start-finished = The command exited with status 0 before it consumed { $topic }. It must stay in the foreground and keep polling.
 test-start-crashed = Your application exited ({ $status }) before it consumed { $topic }. Its log may say why.
 test-start-some-partitions = Your application consumes only { $count } of the { $total } partitions of { $topic }. It must subscribe to the topic, or assign itself all partitions.
-test-start-other-topics = Your application did not consume { $topic }, but asked for { $others }. Check --input, or use --send if it takes requests.
-test-start-no-fetch = Your application connected, but did not fetch from { $topic } within { $seconds } seconds. Check --input and its subscription. If it takes requests, use --send instead. If it only starts slowly, raise --timeout.
+test-start-other-topics = Your application did not consume { $topic }, but asked for { $others }. Check --input, or use --send if it takes requests. If --input is right, its consumer probably has the address of another cluster.
+test-start-no-fetch = Your application connected, but did not fetch from { $topic } within { $seconds } seconds. Its consumer may have the address of another cluster, instead of BOOTSTRAP_SERVERS. Otherwise check --input and its subscription. If it takes requests, use --send instead. If it only starts slowly, raise --timeout.
 test-survivor = A consumer of { $topic } is still running after the command was killed. Either another instance of your application is connected, or the command starts it outside its process group, as Docker and the Gradle daemon do. Stop it, and run the program directly, such as with java -jar.
 test-never-idle = Your application was still working after { $seconds } seconds. Either it writes output without input, or it needs fewer --records or a higher --timeout.
 test-log-too-long = Your application's log exceeds 16 MiB, so --results-from-log could miss lines. Lower its log level.
@@ -109,6 +109,7 @@ test-empty-results = Check the command of --results.
 test-empty-logged = Its log names the input's keys. If that is all it does, pass --results-from-log REGEX instead of --output.
 test-empty-elsewhere = It committed the input. If it writes to a database or a service, pass --results COMMAND instead of --output. If it expects other input, supply that with --records.
 test-empty-input = If it expects other input, supply that with --records, and with --key-format and --value-format if it is binary. The first record had the key { $key } and the value { $value }
+test-producer-elsewhere = No write reached the test's brokers. If your application does produce, its producer probably has the address of another cluster, instead of BOOTSTRAP_SERVERS. Check that cluster for the test's records.
 test-stuck-without-faults = Your application gets stuck even without faults. { $count ->
     [one] It neither processed nor committed { $key }.
    *[other] It neither processed nor committed { $count } records, starting with { $key }.

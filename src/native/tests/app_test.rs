@@ -50,8 +50,10 @@ fn a_command_that_does_not_consume_is_reported_with_the_likely_cause() {
     let folder = folder("causes");
     for (options, script, reason) in [
         (&["--timeout", "1"][..], "sleep 100", "from the variable BOOTSTRAP_SERVERS"),
+        (&["--timeout", "1"], "sleep 100", "the address of another cluster"),
         (&[], "sleep 100 &", "stay in the foreground"),
         (&[], "echo $SERVER_PORT ${SPRING_KAFKA_BOOTSTRAP_SERVERS%%:*}; exit 3", "| 0 localhost"),
+        (&[], "echo ${SPRING_KAFKA_PRODUCER_BOOTSTRAP_SERVERS%%:*}; exit 3", "| localhost"),
         (&["--reset", "echo no such table >&2; false"], "sleep 100", "no such table"),
         (&["--reset", "sleep 100", "--timeout", "1"], "sleep 100", "did not finish within --timeout"),
     ] {

@@ -1,7 +1,7 @@
 //! A scenario's cluster, and the test's own requests to it.
 
 use super::{
-    Options, TestError,
+    Options, TestError, addresses,
     input::{InputRecord, PARTITIONS},
     process::check_interrupt,
     wire::{Member, Protocol},
@@ -107,13 +107,12 @@ impl Cluster {
     }
 
     /// The variables that every command gets.
-    pub(super) fn environment(&self) -> Vec<(&'static str, String)> {
+    pub(super) fn environment(&self) -> Vec<(String, String)> {
         let servers = self.ports().map(|port| format!("localhost:{port}")).collect::<Vec<_>>().join(",");
-        let mut all = vec![("SERVER_PORT", self.server_port.to_string())];
-        all.extend(["BOOTSTRAP_SERVERS", "SPRING_KAFKA_BOOTSTRAP_SERVERS"].map(|name| (name, servers.clone())));
+        let mut all = addresses::broker_variables(&servers);
+        all.push(("SERVER_PORT".to_owned(), self.server_port.to_string()));
         if let Some(port) = self.server.registry_port() {
-            let names = ["SCHEMA_REGISTRY_URL", "SPRING_KAFKA_PROPERTIES_SCHEMA_REGISTRY_URL"];
-            all.extend(names.map(|name| (name, format!("http://localhost:{port}"))));
+            all.extend(addresses::registry_variables(&format!("http://localhost:{port}")));
         }
         all
     }

@@ -6,6 +6,7 @@
 
 #![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "the application runs in real time")]
 
+mod addresses;
 mod baseline;
 mod cluster;
 mod explain;

@@ -33,7 +33,7 @@ fn collect(pipe: PipeReader) -> JoinHandle<Vec<u8>> {
 }
 
 impl Script {
-    pub(super) fn start(line: &str, environment: &[(&str, String)], limit: Duration) -> Result<Script, TestError> {
+    pub(super) fn start(line: &str, environment: &[(String, String)], limit: Duration) -> Result<Script, TestError> {
         let (stdout, stderr) = (io::pipe()?, io::pipe()?);
         let mut command = Command::new("sh");
         command.args(["-c", line]).envs(environment.iter().cloned()).stdout(stdout.1).stderr(stderr.1);

@@ -34,7 +34,7 @@ pub(super) struct Supervisor {
 }
 
 impl Supervisor {
-    pub(super) fn new(words: &[String], environment: &[(&str, String)], log: &Log) -> Result<Supervisor, TestError> {
+    pub(super) fn new(words: &[String], environment: &[(String, String)], log: &Log) -> Result<Supervisor, TestError> {
         let mut command = Command::new(&words[0]);
         command.args(&words[1..]).envs(environment.iter().cloned()).stdout(log.handle()?).stderr(log.handle()?);
         // Some applications stop when their standard input ends. Python would lose its buffered log lines in a crash.

@@ -115,7 +115,7 @@ fn why_no_output(run: &Run<'_>, empty: &[&str]) -> String {
         _ if errors.is_empty() && is_committed && !options.has_results() => msg!(test_empty_elsewhere).to_owned(),
         _ => msg!(test_empty_input, key = printable(&first.key), value = printable(&first.text)),
     };
-    msg!(test_empty, output, cause)
+    run.with_missing_producer(msg!(test_empty, output, cause))
 }
 
 pub(super) fn behavior(run: &Run<'_>) -> Behavior {

@@ -81,7 +81,7 @@ impl Run<'_> {
         let is_free = self.requests.current.is_none();
         if let Some(record) = self.requests.queue.pop_front_if(|_| is_up && is_free) {
             let (input, mut environment) = (&self.test.input.records[record], self.cluster.environment());
-            environment.extend([("OTTLA_KEY", input.key.clone()), ("OTTLA_VALUE", input.text.clone())]);
+            environment.extend([("OTTLA_KEY".into(), input.key.clone()), ("OTTLA_VALUE".into(), input.text.clone())]);
             let script = Script::start(line, &environment, self.test.options.timeout());
             self.requests.current =
                 Some((record, script.map_err(|error| TestError::Script("--send", error.to_string()))?));

@@ -106,7 +106,8 @@ impl<'a> Run<'a> {
             _ if let Some(reason) = self.removed_version() => reason,
             Some(status) if self.test.sends() => msg!(test_start_exited, status),
             _ if self.test.sends() => {
-                msg!(test_start_not_accepting, seconds, reason = self.requests.failure.as_deref().unwrap_or_default())
+                let reason = self.requests.failure.as_deref().unwrap_or_default();
+                format!("{} {reason}", self.with_missing_producer(msg!(test_start_not_accepting, seconds)))
             }
             _ if clients.has_share_group => msg!(test_start_share_group).to_owned(),
             Some(status) if status.success() => msg!(test_start_finished, topic),
@@ -119,6 +120,12 @@ impl<'a> Run<'a> {
             }
             None => msg!(test_start_no_fetch, topic, seconds),
         }
+    }
+
+    /// Adds to the reason for a failure that the producer may have another address, if it has written nothing to this cluster.
+    pub(crate) fn with_missing_producer(&self, reason: String) -> String {
+        let is_missing = self.seen.written.is_empty() && !self.test.options.outputs.is_empty();
+        if is_missing { format!("{reason} {}", msg!(test_producer_elsewhere)) } else { reason }
     }
 
     /// Fails if `--results` still has lines from an earlier run, which would hide every loss.

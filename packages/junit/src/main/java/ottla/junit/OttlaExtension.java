@@ -7,6 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -50,6 +52,16 @@ public class OttlaExtension implements BeforeAllCallback, AfterAllCallback, Befo
     /** Returns the value for a client's {@code bootstrap.servers}. */
     public String bootstrapServers() {
         return otherCluster.isEmpty() ? ottla().bootstrapServers() : otherCluster;
+    }
+
+    /**
+     * Points every client of Spring Boot and Spring Cloud Stream at this cluster, also one that has its own address in the application's
+     * configuration. Pass {@code registry::add} in a {@code @DynamicPropertySource} method.
+     */
+    public void addSpringProperties(BiConsumer<String, Supplier<Object>> registry) {
+        for (String name : SpringTests.BROKER_PROPERTIES) {
+            registry.accept(name, this::bootstrapServers);
+        }
     }
 
     /** Returns the server, for injecting faults. On another cluster, it skips the calling test. */
