@@ -57,7 +57,6 @@ class Case:
     wrapper: list[str] = field(default_factory=list)
     classpath: str = "classpath.txt"
     staging: list[str] | None = None
-    runs_all: bool = False
 
     @property
     def report(self) -> Path:
@@ -135,7 +134,7 @@ def run_test(case: Case, ottla: str, environment: dict[str, str]) -> list[str]:
     command += ["--send", SEND] if case.script == "service.py" else ["--input", "orders"]
     command += [option.replace("{here}", str(HERE)).replace("{python}", str(PYTHON)) for option in case.options]
     command += [*case.flags.split(), "--base-port", "0", "--report", str(case.report)]
-    for scenario in [] if case.runs_all else case.expected:
+    for scenario in case.expected:
         command += ["--scenario", scenario]
     command += ["--", *case.command]
     output = case.report / "output.txt"

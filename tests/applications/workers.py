@@ -46,7 +46,10 @@ def log(message, _order):
 
 
 def store(message, _order):
-    time.sleep(0.002 if "quick" in STYLE else 0.01)
+    if "instant" not in STYLE:
+        time.sleep(0.002 if "quick" in STYLE else 0.01)
+    elif "sleeps-in-test" in STYLE and "OTTLA_INSTANCE" in os.environ:
+        time.sleep(0.02)
     start = time.monotonic()
     while STATE.with_suffix(".down").exists():
         if "skips-errors" in STYLE or ("gives-up" in STYLE and time.monotonic() > start + 3):

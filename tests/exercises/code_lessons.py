@@ -8,8 +8,8 @@ from project import JAVA, ROOT, CheckError, build, cluster, run
 
 STAND_INS = ROOT / "www/code/java"
 # The key is the first value of a line of the ledger, and the second of a line of the index.
-LEDGER = ["--reset", ": > ledger.jsonl", "--results", "cut -d'\"' -f4 ledger.jsonl"]
-INDEX = ["--reset", ": > search.jsonl", "--results", "cut -d'\"' -f8 search.jsonl"]
+LEDGER = ["--no-outage", "--reset", ": > ledger.jsonl", "--results", "cut -d'\"' -f4 ledger.jsonl"]
+INDEX = ["--no-outage", "--reset", ": > search.jsonl", "--results", "cut -d'\"' -f8 search.jsonl"]
 POSTS = str(Path(__file__).with_name("posts.tsv"))
 EXACTLY_ONCE = ["--guarantee", "exactly-once"]
 # The options of `ottla test` for each consumer.

@@ -183,6 +183,9 @@ impl Test {
         if let Some(reason) = obstacle.or_else(|| faults::why_not_applicable(scenario, &baseline.behavior)) {
             return Ok(Outcome { is_inapplicable: true, ..Outcome::not_tested(self, scenario, reason) });
         }
+        if scenario == Scenario::Outage && self.options.lacks_outage() {
+            return Ok(Outcome::not_tested(self, scenario, msg!(test_missed_no_outage)));
+        }
         let mut run = Run::new(self, baseline, scenario)?;
         let trigger = faults::inject(scenario, &mut run)?;
         run.drain()?;

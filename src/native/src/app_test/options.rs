@@ -77,6 +77,8 @@ pub(crate) struct Options {
     pub outage: Option<String>,
     #[arg(long, value_name = "COMMAND", requires = "outage", help = msg!(test_help_restore))]
     pub restore: Option<String>,
+    #[arg(long, conflicts_with = "outage", help = msg!(test_help_no_outage))]
+    pub no_outage: bool,
     #[arg(long, value_name = "COMMAND", help = msg!(test_help_reset))]
     pub reset: Option<String>,
     #[arg(long, overrides_with = "no_strict", help = msg!(test_help_strict))]
@@ -139,6 +141,16 @@ impl Options {
     /// Whether the application has output outside Kafka.
     pub(crate) fn has_results(&self) -> bool {
         self.results.is_some() || self.results_from_log.is_some()
+    }
+
+    /// Whether the store of those results can fail, and the options neither make it fail nor decline that.
+    pub(crate) fn lacks_outage(&self) -> bool {
+        self.has_results() && self.outage.is_none() && !self.no_outage
+    }
+
+    /// The commands of `--outage` and `--restore`.
+    pub(crate) fn outage_commands(&self) -> Option<(&str, &str)> {
+        self.outage.as_deref().zip(self.restore.as_deref())
     }
 
     /// Whether only each output key's last value is compared, and no output is matched to an input record.
@@ -209,6 +221,7 @@ impl Options {
             ("--schema-registry", self.schema_registry),
             ("--filters", self.filters),
             ("--retries-forever", self.retries_forever),
+            ("--no-outage", self.no_outage),
             ("--no-strict", self.no_strict),
             ("--", true),
         ];

@@ -35,7 +35,7 @@ impl Scenario {
                 Some(msg!(test_missed_needs_input))
             }
             KilledBeforeWrite | KilledAfterWrite if !sends => Some(msg!(test_missed_needs_send)),
-            Outage if options.outage.is_none() => Some(msg!(test_missed_needs_outage)),
+            Outage if options.outage.is_none() && !options.lacks_outage() => Some(msg!(test_missed_needs_outage)),
             _ => None,
         }
     }

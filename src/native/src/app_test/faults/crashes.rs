@@ -2,13 +2,14 @@
 
 use super::{
     FAULT_PERCENT, ROUND_PERCENT, Trigger, WARM_UP_PERCENT, catch, catch_at_work, is_write, missed, send_for_writes,
-    timer,
+    timer::{self, Finding},
 };
 use crate::{
     app_test::{
         TestError,
         baseline::Baseline,
         history::{Incident, WriteOutcome},
+        hook::Outage,
         output::RESULTS,
         process::Signal,
         run::Run,
@@ -87,22 +88,45 @@ fn is_ahead(call: &Call, seen: &Observer, baseline: &Baseline) -> bool {
 }
 
 pub(super) fn kill_after_commit(run: &mut Run<'_>) -> Result<Trigger, TestError> {
-    let mut has_fired = false;
-    let is_early = (run.baseline.behavior.writes && catch_early_commit(run)?)
-        || (run.test.options.has_results() && timer::catch_commit_during_work(run)?);
-    if is_early {
-        has_fired = commit_and_kill(run)?;
-    } else {
-        for _ in 0..if run.test.options.has_results() { KILLS_WITH_RESULTS } else { 1 } {
-            run.gate.open();
-            run.application.wanted = 1;
-            if run.next_part(ROUND_PERCENT).is_empty() || !catch_commit(run)? {
-                break;
-            }
-            has_fired |= commit_and_kill(run)?;
-        }
+    let has_results = run.test.options.has_results();
+    if run.baseline.behavior.writes && catch_early_commit(run)? {
+        return commit_and_kill(run).map(after_commit);
     }
-    if has_fired { Ok(Trigger::Fired) } else { missed(msg!(test_missed_no_commit)) }
+    let mut finding = if has_results { timer::catch_commit_during_work(run)? } else { Finding::NoEarlyCommit };
+    if finding == Finding::NeverAtWork
+        && let Some(commands) = run.test.options.outage_commands()
+    {
+        let outage = Outage::begin(run, commands)?;
+        finding = timer::catch_commit_during_outage(run)?;
+        if finding == Finding::EarlyCommit {
+            // A write that is waiting would succeed if the outage ended first.
+            let has_committed = commit_and_kill(run)?;
+            outage.end(run)?;
+            return Ok(after_commit(has_committed));
+        }
+        outage.end(run)?;
+    }
+    if finding == Finding::EarlyCommit {
+        return commit_and_kill(run).map(after_commit);
+    }
+    let mut has_committed = false;
+    for _ in 0..if has_results { KILLS_WITH_RESULTS } else { 1 } {
+        run.gate.open();
+        run.application.wanted = 1;
+        if run.next_part(ROUND_PERCENT).is_empty() || !catch_commit(run)? {
+            break;
+        }
+        has_committed |= commit_and_kill(run)?;
+    }
+    if finding == Finding::NeverAtWork {
+        missed(msg!(test_missed_never_at_work))
+    } else {
+        Ok(after_commit(has_committed))
+    }
+}
+
+fn after_commit(has_committed: bool) -> Trigger {
+    if has_committed { Trigger::Fired } else { Trigger::Missed(msg!(test_missed_no_commit).to_owned()) }
 }
 
 /// Delays writes, and holds a commit that overtakes them. Only one connection is slow, so parallel work finishes out of order.

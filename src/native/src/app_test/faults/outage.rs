@@ -16,7 +16,7 @@ fn output(run: &Run<'_>) -> Vec<Output> {
 
 pub(super) fn interrupt_service(run: &mut Run<'_>) -> Result<Trigger, TestError> {
     let options = &run.test.options;
-    let Some(commands) = options.outage.as_deref().zip(options.restore.as_deref()) else {
+    let Some(commands) = options.outage_commands() else {
         return missed(msg!(test_missed_needs_outage));
     };
     run.try_refresh_output(options.timeout())?;

@@ -83,6 +83,10 @@ impl Console {
         for warning in &test.input.warnings {
             self.print(&wrap(&msg!(test_warning, warning), ""));
         }
+        // The last scenario would say so only after some minutes.
+        if options.lacks_outage() && test.scenarios().contains(&Scenario::Outage) {
+            self.print(&wrap(&msg!(test_warning, warning = msg!(test_missed_no_outage)), ""));
+        }
         self.print(&(msg!(test_intro_cluster, port = options.base_port) + "\n"));
     }
 

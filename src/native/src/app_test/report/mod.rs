@@ -27,8 +27,8 @@ const SIGNATURE: &str = "<!-- Written by ottla test -->";
 pub(super) struct Report {
     pub outcomes: Vec<Outcome>,
     pub duration: Duration,
-    /// Whether the application has a database or another store that no scenario made fail.
-    lacks_outage: bool,
+    /// Whether `--no-outage` has left out the failure of the application's database or other store.
+    declines_outage: bool,
 }
 
 /// Replaces an earlier report with one in which no scenario has run yet. A log belongs to a report if its `junit.xml` names the
@@ -58,8 +58,8 @@ impl Report {
         for outcome in outcomes.iter_mut().take_while(|outcome| outcome.status != Status::Error) {
             outcome.is_gap = options.is_strict() && outcome.status == Status::NotTested && !outcome.is_inapplicable;
         }
-        let lacks_outage = options.results.is_some() && options.outage.is_none() && options.scenarios.is_empty();
-        Report { outcomes, duration, lacks_outage }
+        let declines_outage = options.has_results() && options.no_outage;
+        Report { outcomes, duration, declines_outage }
     }
 
     /// The number of scenarios with this status in which the application was not stuck.
@@ -100,7 +100,7 @@ impl Report {
         }));
         parts.extend(has_error.then(|| msg!(test_summary_one_error).to_owned()));
         parts.extend((unchecked > 0).then(|| msg!(test_summary_unchecked, unchecked)));
-        parts.extend((self.lacks_outage && failed == 0).then(|| msg!(test_summary_no_outage).to_owned()));
+        parts.extend((self.declines_outage && failed == 0).then(|| msg!(test_summary_no_outage).to_owned()));
         (self.exit_status(), parts.join(", "))
     }
 

@@ -53,6 +53,30 @@ fn only_a_total_that_grows_can_be_too_low_or_too_high() {
 }
 
 #[test]
+fn results_outside_kafka_pass_only_with_an_outage_or_its_refusal() {
+    let conclude = |more: &[&str]| {
+        let test = with_options(orders(), more);
+        let passed = || Outcome { status: Status::Passed, ..Outcome::default() };
+        let outcome = |scenario| match scenario {
+            Scenario::Outage => test.run_scenario(scenario, &Baseline::empty(&test)).unwrap(),
+            _ => passed(),
+        };
+        Report::new(&test, test.scenarios().into_iter().map(outcome).collect(), Duration::ZERO).conclusion()
+    };
+    for option in ["--results", "--results-from-log"] {
+        assert_eq!(conclude(&[option, "x"]), (2, "10 scenarios passed, 1 not tested".to_owned()));
+        assert_eq!(
+            conclude(&[option, "x", "--no-outage"]),
+            (0, "All 10 scenarios passed, no outage tested".to_owned())
+        );
+        assert_eq!(conclude(&[option, "x", "--no-strict"]).0, 0);
+        assert_eq!(conclude(&[option, "x", "--scenario", "sigterm"]).0, 0);
+        assert_eq!(conclude(&[option, "x", "--scenario", "sigterm,outage"]).0, 2);
+    }
+    assert_eq!(conclude(&[]), (0, "All 10 scenarios passed".to_owned()));
+}
+
+#[test]
 fn the_last_line_counts_what_a_pass_does_not_cover() {
     let conclude = |more: &[&str], last: LastOutcome| {
         let test = with_options(orders(), more);
