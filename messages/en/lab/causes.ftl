@@ -19,6 +19,9 @@ cause-reset-policy = { $policy ->
    *[other] auto.offset.reset={ $policy } chose the first record within that duration.
 }
 cause-earlier-group = Its group was { $group } before.
+cause-kept-position = It continued at the offset that it had reached in the deleted topic.
+cause-fetched-before-deletion = The consumer fetched these records before their topic was deleted.
+cause-offsets-reused = Later records got the same offsets. The group had already passed those offsets, and skipped the later records.
 cause-moved-forward = The new offset is after these records.
 cause-moved-back = The new offset is before records that had already been read.
 cause-timestamp = One of them was { $timestamp }.

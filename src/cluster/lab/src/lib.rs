@@ -28,14 +28,15 @@ pub use machines::docker::DockerError;
 pub use machines::networks::ExternalListener;
 pub use machines::{Cluster, LabConfig, LabError, NodeKind, version_text};
 pub use observers::activity::{
-    AcknowledgeType, Acknowledged, AcknowledgedRecord, AcquiredRecord, Activity, AssignmentSpan, Behavior, BoundedLog,
-    ClientHistory, ClientSetup, Command, Deletion, EmptyFetch, FetchStart, FetchStats, Generation, HttpCall,
-    LastDelivery, LoggedDiagnostic, Member, MemberEvent, MemberStep, Members, NodeFault, ObservedRecord, PartitionAt,
-    PartitionStep, ReadRecord, RecordHistory, Refusal, Sampled, Samples, SegmentDeletion, SegmentDeletionReason,
-    SentRecord, ShareHistory, TimestampLookup, TopicCreation, Truncation,
+    AcknowledgeType, AcknowledgedRecord, AcquiredRecord, Activity, AssignmentSpan, Behavior, BoundedLog, ClientHistory,
+    ClientSetup, Command, Deletion, EmptyFetch, FetchStart, FetchStats, Generation, HttpCall, LastDelivery,
+    LoggedDiagnostic, Member, MemberEvent, MemberStep, Members, NodeFault, ObservedRecord, PartitionAt, PartitionStep,
+    RecordHistory, Refusal, Sampled, Samples, SegmentDeletion, SegmentDeletionReason, SentRecord, ShareHistory,
+    TimestampLookup, TopicCreation, Truncation,
 };
+pub use observers::delivery::Delivery;
 pub use observers::history::{Action, ActionId, InjectedFault, ProgramRun, TypedLine};
-pub use observers::ledger::{FailoverBatch, Ledger};
+pub use observers::ledger::{Acknowledged, FailoverBatch, Ledger};
 pub use observers::monitor::{Harm, HarmKind};
 pub use observers::{metrics, python_exits::MAX_EDITED_FILES};
 pub use ottla_compose::{Inputs as ComposeInputs, reduce as reduce_compose};

@@ -23,6 +23,8 @@ mod connect_cluster;
 mod connect_tasks;
 #[path = "console.rs"]
 mod console;
+#[path = "count_properties/main.rs"]
+mod count_properties;
 #[path = "counts.rs"]
 mod counts;
 #[path = "disk_budget.rs"]

@@ -153,3 +153,90 @@ fn slow_replication_is_neither_one_long_wait_nor_a_stopped_group() {
     SHELL.ok(&mut lab, "fault resume 1; sleep 5");
     assert!((2_900..3_700).contains(&lab.longest_wait_ms()), "{}", lab.longest_wait_ms());
 }
+
+const CREATE: &str =
+    "kafka-topics.sh --bootstrap-server localhost:9092 --create --topic orders --replica-assignment 1:2:3";
+
+/// The counts of the group `billing`: sent, refused, aborted, processed, waiting, lost and twice.
+fn billing(lab: &Lab) -> [u64; 7] {
+    let row = lab.count("orders", Some(&Reader::Group("billing".into()))).unwrap();
+    CountKind::ALL.map(|kind| row.counts[kind])
+}
+
+fn causes_of_loss(lab: &Lab) -> Vec<(Diagnosis, u64)> {
+    let symptom = Symptom::Count("orders".into(), Some(Reader::Group("billing".into())), CountKind::Lost);
+    lab.why(&symptom).unwrap().findings.iter().map(|finding| (finding.diagnosis, finding.records)).collect()
+}
+
+#[test]
+fn a_retry_is_a_duplicate_although_the_broker_rewrites_its_batch() {
+    for setting in ["compression.type=lz4", "message.timestamp.type=LogAppendTime"] {
+        let mut lab = ready_lab(LabConfig::default());
+        SHELL.ok(&mut lab, &format!("{CREATE} --config {setting}; fault request Produce lose-response --count 3"));
+        spawn(&mut lab, "order-processor --quiet");
+        SHELL.ok(&mut lab, "order-producer --count 10 --quiet --property acks=1; sleep 5");
+        assert_eq!(billing(&lab), [10, 0, 0, 10, 0, 0, 1], "{setting}");
+        assert_eq!(lab.view().ledger.duplicated, 3);
+    }
+}
+
+#[test]
+fn equal_batches_are_not_taken_for_retries() {
+    let mut lab = ready_lab(LabConfig::default());
+    let producer = "order-producer --count 50 --rate 0 --keys none --value 'order=1 amount=1' --quiet";
+    SHELL.ok(&mut lab, &format!("{CREATE}; {producer} --property acks=1 --property batch.size=0"));
+    SHELL.ok(&mut lab, "order-processor --quiet --count 50");
+    assert_eq!((billing(&lab), lab.view().ledger.duplicated), ([50, 0, 0, 50, 0, 0, 0], 0));
+}
+
+#[test]
+fn the_unprocessed_records_of_a_deleted_topic_are_lost_unless_the_consumer_has_them() {
+    let mut lab = ready_lab(LabConfig::default());
+    SHELL.ok(&mut lab, CREATE);
+    spawn(&mut lab, "order-producer --count 300 --rate 5 --quiet");
+    spawn(&mut lab, "order-processor --quiet --work-ms 400 --property max.poll.records=5");
+    SHELL.ok(&mut lab, &format!("sleep 20; kafka-topics.sh {SERVER} --delete --topic orders; sleep 1"));
+    let [.., early_losses, _] = billing(&lab);
+    SHELL.ok(&mut lab, "sleep 150");
+    let booked = lab.order_ledger().unwrap().entries().len() as u64;
+    assert_eq!(billing(&lab), [300, 0, 0, booked, 0, 300 - booked, 0]);
+    assert!((1..=300 - booked).contains(&early_losses), "{early_losses} of {}", 300 - booked);
+    assert!(causes_of_loss(&lab).contains(&(Diagnosis::TopicDeleted, early_losses)), "{:?}", causes_of_loss(&lab));
+}
+
+#[test]
+fn a_position_from_a_deleted_topic_skips_records_of_the_next() {
+    let mut lab = ready_lab(LabConfig::default());
+    SHELL.ok(&mut lab, &format!("{CREATE}; order-producer --count 5 --rate 0"));
+    spawn(&mut lab, "order-processor --property session.timeout.ms=45000");
+    SHELL.ok(&mut lab, "sleep 6; pkill -STOP -f ^order-processor; sleep 1");
+    SHELL.ok(&mut lab, &format!("kafka-topics.sh {SERVER} --delete --topic orders; {CREATE}"));
+    SHELL.ok(&mut lab, "order-producer --count 8 --first 6 --rate 0; pkill -CONT -f ^order-processor; sleep 10");
+    assert_eq!(billing(&lab), [13, 0, 0, 8, 0, 5, 0]);
+    assert_eq!(causes_of_loss(&lab), [(Diagnosis::TopicRecreated, 5)]);
+}
+
+#[test]
+fn compaction_explains_any_number_of_gaps() {
+    let settings = [("log.cleaner.backoff.ms".to_owned(), "2000".to_owned())].into();
+    let mut lab = ready_lab(LabConfig { settings, ..LabConfig::default() });
+    let compact = "--config cleanup.policy=compact --config segment.ms=3000 --config min.cleanable.dirty.ratio=0.01";
+    SHELL.ok(&mut lab, &format!("{CREATE} {compact}; order-producer --count 600 --rate 0 --keys random:300 --quiet"));
+    SHELL.ok(&mut lab, "sleep 10; order-producer --count 2 --quiet; sleep 15");
+    SHELL.ok(&mut lab, "kcat -b localhost:9092 -G billing -X auto.offset.reset=earliest -e orders");
+    let [.., lost, _] = billing(&lab);
+    assert!(lost > 300, "{lost}");
+    assert_eq!(causes_of_loss(&lab), [(Diagnosis::Compacted, lost)]);
+}
+
+#[test]
+fn a_topic_is_counted_whatever_its_name_and_a_processor_only_for_what_it_produces() {
+    let mut lab = ready_lab(LabConfig::default());
+    SHELL.ok(&mut lab, "order-producer --topic __a_b__ --count 10 --rate 0 --malformed 5 --quiet");
+    spawn(&mut lab, "order-processor --topic __a_b__ --on-error dead-letter --dead-letters dead");
+    lab.run_for_ms(10_000);
+    let sent = Vec::from_iter(lab.counts().into_iter().map(|row| (row.topic, row.counts[CountKind::Sent])));
+    assert_eq!(sent, [("__a_b__".to_owned(), 10), ("dead".to_owned(), 2)]);
+    let card = lab.view().clients.into_iter().find(|card| card.group.is_some()).unwrap();
+    assert_eq!((card.produced, card.records), (2, 12));
+}

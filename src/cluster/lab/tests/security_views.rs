@@ -188,7 +188,7 @@ fn silent_forwarded_and_repeated_denials_belong_to_their_client() {
     let missing = latest_client(lab).missing.unwrap();
     assert_eq!([missing.operation, missing.name], ["Write", "orders"]);
     assert_eq!(events(lab).len(), 1);
-    assert_eq!((lab.activity().acknowledged_records(), lab.view().ledger.lost), (0, 0));
+    assert_eq!((lab.view().ledger.acknowledged, lab.view().ledger.lost), (0, 0));
 
     acls(lab, "--allow-principal User:billing --operation Describe --topic orders");
     type_command(

@@ -37,7 +37,7 @@ fn the_view_has_versions_rejections_and_the_layout_of_each_record() {
     assert!(matches!(layouts[0], WireLayout::Avro { id: 1, fields } if fields[0].value == "\"hi\""), "{layouts:?}");
     let too_large_to_split = WireLayout::Avro { id: 1, fields: Vec::new() };
     assert_eq!(layouts[1..], [&WireLayout::Unframed, &WireLayout::UnknownId(7), &too_large_to_split]);
-    assert_eq!(lab.activity().read_records(), 0, "the registry's reads of its topic are not deliveries");
+    assert_eq!(lab.view().ledger.read, 0, "the registry's reads of its topic are not deliveries");
 
     SHELL.ok(lab, "schema-registry-stop; sleep 2");
     assert!(lab.view().schemas.is_absent());
@@ -60,7 +60,7 @@ fn the_view_follows_a_task_to_another_worker() {
     );
     assert_eq!(visible_topics(lab), ["lines"]);
     assert_eq!(service_events(lab), [ServiceEvent::TaskStarted]);
-    assert_eq!(lab.activity().read_records(), 0, "the workers' reads of their topics are not deliveries");
+    assert_eq!(lab.view().ledger.read, 0, "the workers' reads of their topics are not deliveries");
     let view = lab.view();
     let owner = view.workers().iter().find(|worker| !worker.tasks.is_empty()).unwrap();
     assert_eq!(view.clients.iter().find(|card| card.pid == owner.pid).unwrap().writes, ["lines"]);

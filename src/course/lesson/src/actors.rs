@@ -218,9 +218,8 @@ fn last_error(player: &Player<'_>, lab: &Lab) -> Option<(String, Option<String>)
 }
 
 fn add_sent(card: &mut ActorCard, newest: &Player<'_>, lab: &Lab) {
-    let partitions = lab.activity().acknowledged().iter().filter(|((topic, _), _)| card.topics.contains(topic));
-    let batches = partitions.flat_map(|(_, batches)| batches).filter(|batch| card.pids.contains(&batch.pid.0));
-    card.records = batches.map(|batch| u64::from(batch.records)).sum();
+    let batches = card.topics.iter().flat_map(|topic| lab.ledger().acknowledged(topic));
+    card.records = batches.filter(|batch| card.pids.contains(&batch.pid.0)).map(|batch| batch.records).sum();
     let acknowledged = lab.activity().record_history().written().iter().rfind(|record| record.pid == newest.pid);
     // With several requests in flight, the latest acknowledgement can be for an earlier record.
     let is_earlier = |value: &String| {
@@ -238,7 +237,7 @@ fn add_sent(card: &mut ActorCard, newest: &Player<'_>, lab: &Lab) {
 /// The acknowledged bytes in each second, up to the program's last request, or to now if it is running. At most the
 /// last [`RATE_SECONDS`] seconds are returned.
 fn bytes_per_second(player: &Player<'_>, lab: &Lab) -> Vec<u64> {
-    let batches = || lab.activity().acknowledged().values().flatten().filter(|batch| batch.pid == player.pid);
+    let batches = || lab.ledger().acknowledged_to(player.pid).map(|(_, batch)| batch);
     let Some(start) = batches().map(|batch| batch.asked_at).min() else { return Vec::new() };
     let last = batches().map(|batch| batch.asked_at).max().filter(|_| player.exit.is_some()).unwrap_or(lab.now());
     let count = last.millis_since(start) / 1000 + 1;
@@ -257,10 +256,7 @@ fn add_received(card: &mut ActorCard, newest: &Player<'_>, lab: &Lab) {
     card.start =
         starts.values().next().filter(|_| starts.len() == 1).map(|at| (at.offset, at.offset >= at.high_watermark));
     let limit = record_limit(newest.command);
-    // The lab's count includes what a processor has produced.
-    let batches = lab.activity().acknowledged().values().flatten().filter(|batch| batch.pid == newest.pid);
-    let produced: u64 = batches.map(|batch| u64::from(batch.records)).sum();
-    card.records = lab.activity().records_of(newest.pid).saturating_sub(produced).min(limit as u64);
+    card.records = lab.ledger().fetched_by(newest.pid).min(limit as u64);
     let received: Vec<_> = lab
         .activity()
         .record_history()
@@ -270,8 +266,8 @@ fn add_received(card: &mut ActorCard, newest: &Player<'_>, lab: &Lab) {
         .take(limit)
         .collect();
     for record in &received[received.len().saturating_sub(MAX_RECEIVED)..] {
-        let batches = lab.activity().acknowledged().get(&(record.topic.clone(), record.partition));
-        let batch = batches.and_then(|batches| batches.iter().rfind(|batch| batch.base_offset <= record.offset));
+        let mut batches = lab.ledger().acknowledged_in(&record.topic, record.partition);
+        let batch = batches.rfind(|batch| batch.base_offset <= record.offset);
         card.received.push(RecordCell {
             offset: record.offset,
             key: record.key.clone(),

@@ -95,10 +95,9 @@ fn removed_data(discarded: &Lab, lab: &Lab) -> Vec<String> {
     let (programs, earlier_topics) = (Vec::from_iter(programs), lab.view().topics);
     let mut things = Vec::new();
     for topic in discarded.view().topics.into_iter().filter(|topic| !topic.internal).map(|topic| topic.name) {
-        let partitions = discarded.activity().acknowledged().iter().filter(|((name, _), _)| *name == topic);
-        let batches = partitions.flat_map(|(_, batches)| batches);
+        let batches = discarded.ledger().acknowledged(&topic);
         let removed = batches.filter(|batch| batch.asked_at > lab.now() && programs.contains(&batch.pid));
-        let count: u64 = removed.map(|batch| u64::from(batch.records)).sum();
+        let count: u64 = removed.map(|batch| batch.records).sum();
         if earlier_topics.iter().all(|earlier| earlier.name != topic) {
             things.push(msg!(recovery_topic, topic));
         } else if count > 0 {

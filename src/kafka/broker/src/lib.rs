@@ -40,13 +40,14 @@ mod zookeeper;
 
 pub use config::BrokerConfig;
 pub use cordon::cordon_error;
+pub use handlers::is_internal as is_internal_topic;
 pub use metrics::{BrokerMeters, BrokerMetrics, TopicMeter};
 pub use node::BrokerNode;
 pub use replica::LogDefaults;
 pub use request_metrics::{Histogram, RequestMetrics, RequestTimes, RequestType};
 pub use view::{
-    BrokerStateName, BrokerView, DuplicateBatch, FollowerProgress, GroupKind, GroupView, GroupsRevision, HeldFetch,
-    MemberSession, MemberView, PartitionView, ReplicaMarks, ReplicaRole, SharePartitionView, ShareRecordState,
-    ShareRunView, TransactionView,
+    AppendedBatch, BatchContent, BrokerStateName, BrokerView, DuplicateBatch, FollowerProgress, GroupKind, GroupView,
+    GroupsRevision, HeldFetch, MemberSession, MemberView, PartitionView, ReplicaMarks, ReplicaRole, SharePartitionView,
+    ShareRecordState, ShareRunView, TransactionView,
 };
 pub use zookeeper::duplicate_id::DuplicateBrokerId;

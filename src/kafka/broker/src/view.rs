@@ -281,6 +281,48 @@ pub struct BrokerView {
     pub shares: Vec<SharePartitionView>,
 }
 
+/// A leader's report that it has appended a producer's batch or a transaction marker.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AppendedBatch {
+    /// The topic and partition.
+    pub partition: ottla_fact::PartitionName,
+    /// The topic's ID.
+    pub topic_id: Uuid,
+    /// The leader epoch.
+    pub leader_epoch: i32,
+    /// The batch's offsets.
+    pub offsets: std::ops::Range<i64>,
+    /// What it has.
+    pub content: BatchContent,
+}
+
+/// What an appended batch has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BatchContent {
+    /// A producer's records.
+    Records {
+        /// The connection and correlation ID of their request, unless the connection has closed.
+        request: Option<(ottla_world::ConnectionId, i32)>,
+        /// The checksum that the producer sent. The stored batch has another if the broker has rewritten it.
+        crc: u32,
+        /// The producer ID, if they are part of a transaction.
+        transaction: Option<i64>,
+    },
+    /// The end of a transaction.
+    Marker {
+        /// Its producer ID.
+        producer_id: i64,
+        /// Whether it was committed.
+        committed: bool,
+    },
+}
+
+impl std::fmt::Display for AppendedBatch {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{}: appended at offset {}", self.partition, self.offsets.start)
+    }
+}
+
 /// A leader's report that an idempotent producer has sent a batch that the log already has.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DuplicateBatch {

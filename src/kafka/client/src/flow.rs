@@ -3,10 +3,37 @@
 
 use crate::{ConsumerRecord, JavaError, TopicPartition};
 use bytes::Bytes;
+use ottla_wire::Uuid;
+use ottla_world::{ConnectionId, Time};
 use std::{fmt, ops::Range};
 
 /// A record's key and value.
 pub type KeyAndValue = (Option<Bytes>, Option<Bytes>);
+
+/// A request's connection and correlation ID. Producers and brokers both name a batch by its partition and this.
+pub type RequestRef = (ConnectionId, i32);
+
+/// The fetch that returned a record. It tells a deleted topic's records from those of a later topic with the same name.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct FetchSource {
+    /// The topic's ID, or nil if the request used its name.
+    pub topic_id: Uuid,
+    /// When the request was sent.
+    pub requested_at: Time,
+}
+
+/// One attempt to send a batch.
+#[derive(Clone, Copy, Debug)]
+pub struct Dispatch {
+    /// The producer's first connection, which tells the producers of one process apart.
+    pub producer: ConnectionId,
+    /// The request.
+    pub request: RequestRef,
+    /// The request of the previous attempt, if this is a retry.
+    pub retry_of: Option<RequestRef>,
+    /// The request's `acks`.
+    pub acks: i16,
+}
 
 /// A step of some records between two applications.
 #[derive(Clone, Debug)]
@@ -18,10 +45,21 @@ pub enum FlowFact {
         /// The number of records.
         count: u64,
     },
+    /// The producer has put a batch into a request.
+    Dispatched {
+        /// Its partition.
+        partition: TopicPartition,
+        /// The attempt.
+        dispatch: Dispatch,
+        /// The encoded batch.
+        batch: Bytes,
+    },
     /// The producer has told the application that a batch was sent.
     Delivered {
         /// Its partition.
         partition: TopicPartition,
+        /// Its latest request.
+        request: Option<RequestRef>,
         /// The number of records.
         count: u64,
         /// How long the batch's first record had waited in the producer.
@@ -33,8 +71,8 @@ pub enum FlowFact {
     Failed {
         /// Their topic.
         topic: String,
-        /// Their partition and their batch's checksum, if they were in a batch.
-        batch: Option<(i32, u32)>,
+        /// Their partition and their batch's latest request, if they were in a batch.
+        batch: Option<(i32, Option<RequestRef>)>,
         /// The records.
         records: Vec<KeyAndValue>,
         /// The error.
@@ -61,6 +99,8 @@ pub enum FlowFact {
         offsets: Range<i64>,
         /// The leader epoch in which they were appended.
         epoch: Option<i32>,
+        /// Their fetch.
+        source: FetchSource,
         /// The time since the first one's timestamp, in milliseconds.
         age_ms: u64,
         /// What the application did with them.
@@ -129,6 +169,7 @@ impl fmt::Display for FlowFact {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             FlowFact::Queued { topic, count } => write!(f, "{topic}: {count} queued"),
+            FlowFact::Dispatched { partition, .. } => write!(f, "{partition}: batch dispatched"),
             FlowFact::Delivered { partition, count, .. } => write!(f, "{partition}: {count} delivered"),
             FlowFact::Failed { topic, records, .. } => write!(f, "{topic}: {} failed", records.len()),
             FlowFact::Positioned { partition, offset, .. } => write!(f, "{partition}: position {offset}"),
@@ -137,10 +178,10 @@ impl fmt::Display for FlowFact {
     }
 }
 
-/// Groups records into runs of consecutive offsets from one leader epoch. Each has its first record.
+/// Groups records into runs of consecutive offsets from one fetch and leader epoch. Each has its first record.
 pub(crate) fn runs<'a>(records: impl IntoIterator<Item = &'a ConsumerRecord>) -> Vec<(&'a ConsumerRecord, Range<i64>)> {
     let mut runs: Vec<(&ConsumerRecord, Range<i64>)> = Vec::new();
-    let log = |record: &'a ConsumerRecord| (record.partition, record.leader_epoch, &record.topic);
+    let log = |record: &'a ConsumerRecord| (record.partition, record.leader_epoch, record.source, &record.topic);
     for record in records {
         match runs.last_mut() {
             Some((first, offsets)) if offsets.end == record.offset && log(first) == log(record) => offsets.end += 1,

@@ -10,6 +10,7 @@ use super::{
     words::{output_name, printable},
 };
 use crate::messages::msg;
+use ottla_lab::Delivery;
 use std::{
     collections::{BTreeMap, BTreeSet},
     ops::Range,
@@ -112,8 +113,7 @@ impl Verdict {
                 }
                 (None, _) => {}
             }
-            let is_repeated = |topic: &&str| tally.count(record, topic) > baseline.tally.count(record, topic).max(1);
-            verdict.duplicated.extend(test.outputs().find(is_repeated).map(|topic| (record, topic.to_owned())));
+            verdict.add_repeat(test, &tally, record, |topic| baseline.tally.count(record, topic).max(1));
         }
         // A record that was filtered without faults now has output. Unless the bad record can explain that, the application is
         // not deterministic and the runs cannot be compared.
@@ -140,12 +140,18 @@ impl Verdict {
                 0 => baseline.tally.counts.keys().map(|other| baseline.tally.count(*other, topic)).max().unwrap_or(0),
                 count => count,
             };
-            let is_repeated = |topic: &&str| tally.count(record, topic) > usual(topic).max(1) * requests;
-            verdict.duplicated.extend(test.outputs().find(is_repeated).map(|topic| (record, topic.to_owned())));
+            verdict.add_repeat(test, &tally, record, |topic| usual(topic).max(1) * requests);
         }
         // An outbox can still deliver once the application works again.
         verdict.doubt = recording.refusal.as_ref().map(|reason| msg!(test_never_accepts_again, reason));
         Verdict { tally, ..verdict }
+    }
+
+    /// Counts a record as duplicated in the first topic that has more of its outputs than `allowed`.
+    fn add_repeat(&mut self, test: &Test, tally: &Tally, record: usize, allowed: impl Fn(&str) -> usize) {
+        let is_repeated =
+            |topic: &&str| Delivery::of(tally.count(record, topic), 0..=allowed(topic)) == Delivery::Repeated;
+        self.duplicated.extend(test.outputs().find(is_repeated).map(|topic| (record, topic.to_owned())));
     }
 
     /// Returns a reason to doubt the loss if a topic has enough unmatched new records to be the dead letters of the lost ones.

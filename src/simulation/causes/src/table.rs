@@ -142,6 +142,8 @@ table! {
     RetentionTime, retention_time, "retention", _ => set(LONGER_RETENTION, msg!(fix_retention_time));
     RetentionSize, retention_size, "retention", _ => set(LARGER_RETENTION, msg!(fix_retention_size));
     DeletedOnRequest, deleted_on_request, "count-and-purge";
+    TopicDeleted, topic_deleted, "count-and-purge", _ => words(msg!(fix_topic_deleted));
+    TopicRecreated, topic_recreated, "count-and-purge", _ => words(msg!(fix_topic_recreated));
     OldTimestamps, old_timestamps, "timestamps", _ => set(APPEND_TIME, msg!(fix_old_timestamps));
     Compacted, compacted, "compaction", _ => set(NO_COMPACTION, msg!(fix_compacted));
     SkippedAsMalformed, skipped_as_malformed, "dead-letters", _ => words(msg!(fix_skipped_as_malformed));

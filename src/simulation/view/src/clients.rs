@@ -41,6 +41,9 @@ pub struct ClientCard {
     pub producer: Option<ProducerRow>,
     /// The number of records produced and acknowledged, or consumed.
     pub records: u64,
+    /// The part of `records` that it produced.
+    #[serde(default)]
+    pub produced: u64,
     /// The names of the topics it produces to.
     #[serde(default)]
     pub writes: Vec<String>,

@@ -98,7 +98,7 @@ impl Lab {
             return;
         }
         self.xray.detect_commands(&self.machines.world, &self.machines.cluster, &self.shells, &trace);
-        let mut last_note = None;
+        let (mut last_note, has_events) = (None, !trace.is_empty());
         for event in trace.drain(..) {
             if let TraceEvent::Note { at, pid, note } = &event
                 && let Some(fact) = note.fact::<ottla_shell::ServiceFact>()
@@ -113,6 +113,12 @@ impl Lab {
                 self.copy_to_trace(&event);
                 continue;
             }
+            if let TraceEvent::Note { note, .. } = &event
+                && let Some(fact) = note.fact()
+            {
+                self.activity.observe_append(fact);
+                continue;
+            }
             self.xray.observe(&self.machines.world, &self.machines.cluster, &self.shells, &event);
             self.history.observe(&self.machines.world, &self.shells, &self.xray, &event);
             self.programs.observe(&self.machines.world, &self.machines.cluster, &self.shells, &event);
@@ -124,6 +130,9 @@ impl Lab {
             let lines = self.activity.observe(&self.machines.world, &self.machines.cluster, &event);
             self.stopped_at_interesting |= lines.iter().any(|line| line.interesting);
             self.events.extend(lines);
+        }
+        if has_events {
+            self.activity.settle(&self.machines.world, &self.machines.cluster);
         }
         self.trace = trace;
     }

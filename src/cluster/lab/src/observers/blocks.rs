@@ -43,6 +43,12 @@ impl<K: Copy + Ord, V: Clone> Blocks<K, V> {
         in_range.map(|(key, value)| (*key, value))
     }
 
+    /// Returns the value of a key.
+    pub(crate) fn get(&self, key: &K) -> Option<&V> {
+        let block = self.blocks.get(self.block_of(key))?;
+        Some(&block[block.binary_search_by_key(key, |(key, _)| *key).ok()?].1)
+    }
+
     /// Returns a mutable reference to the value of a key.
     pub(crate) fn get_mut(&mut self, key: &K) -> Option<&mut V> {
         let index = self.block_of(key);
@@ -66,8 +72,12 @@ impl<K: Copy + Ord, V: Clone> Blocks<K, V> {
         }
     }
 
-    /// Inserts an entry. The key must not be present yet.
+    /// Inserts an entry, or replaces the value of its key.
     pub(crate) fn insert(&mut self, key: K, value: V) {
+        if let Some(known) = self.get_mut(&key) {
+            *known = value;
+            return;
+        }
         self.len += 1;
         let index = self.block_of(&key).min(self.blocks.len().saturating_sub(1));
         let Some(block) = self.blocks.get_mut(index) else {
@@ -114,11 +124,9 @@ mod tests {
         let mut snapshots = Vec::new();
         for nth in 0..3_000_u64 {
             let key = if nth % 7 == 0 { (nth * 7_919) % 3_000 * 2 + 1 } else { nth * 2 };
-            if map.insert(key, nth).is_none() {
-                blocks.insert(key, nth);
-            } else if let Some(value) = blocks.get_mut(&key) {
-                *value = nth;
-            }
+            map.insert(key, nth);
+            blocks.insert(key, nth);
+            assert_eq!(blocks.get(&(key / 2)), map.get(&(key / 2)));
             if map.len() > 500 {
                 assert_eq!(blocks.pop_first(), map.pop_first());
             }

@@ -4,12 +4,14 @@
 
 pub(crate) mod activity;
 mod blocks;
+pub(crate) mod delivery;
 pub(crate) mod history;
 pub(crate) mod ledger;
 pub mod metrics;
 pub(crate) mod monitor;
 pub(crate) mod programs;
 pub(crate) mod python_exits;
+pub(crate) mod ranges;
 pub(crate) mod security;
 pub(crate) mod severity;
 pub(crate) mod xray;

@@ -3,13 +3,18 @@
 use crate::{
     lab::Lab,
     machines::NodeKind,
-    observers::ledger::{
-        Ranges, each_batch,
-        flow::{FailureKind, Flow, MAX_SAMPLES, Stored, samples_of},
+    observers::{
+        ledger::flow::{FailureKind, Flow, MAX_SAMPLES, Stored, Unprocessed, samples_of},
+        ranges::Ranges,
     },
 };
+use ottla_records::Batches;
 use ottla_view::{CountKind, CountRow, CountedRecord, Reader};
 use ottla_world::Pid;
+
+/// The number of bytes per read of a log.
+const CHUNK_BYTES: u64 = 1 << 20;
+const HARMS: [CountKind; 4] = [CountKind::Refused, CountKind::Waiting, CountKind::Lost, CountKind::Twice];
 
 impl Lab {
     /// The counts for each reader of each topic that the lab's clients have sent to, and for the topic itself if nobody reads it.
@@ -17,7 +22,10 @@ impl Lab {
         let mut rows = Vec::new();
         for (topic, flow) in self.user_flows() {
             let readers = flow.readers.keys().map(Some).chain(flow.readers.is_empty().then_some(None));
-            rows.extend(readers.filter_map(|reader| self.count(topic, reader)));
+            // A deleted topic is shown only for what went wrong with it.
+            let is_open = |row: &CountRow| HARMS.iter().any(|kind| row.counts[*kind] > 0);
+            let all = readers.filter_map(|reader| self.count(topic, reader));
+            rows.extend(all.filter(|row| !flow.is_gone() || is_open(row)));
         }
         rows.retain(|row| row.counts[CountKind::Sent] > 0 || row.reader.is_some());
         for row in &mut rows {
@@ -33,8 +41,8 @@ impl Lab {
 
     /// The longest time from a record's timestamp until a reader first processed it, in milliseconds.
     pub fn longest_delay_ms(&self, topic: &str, reader: &Reader) -> u64 {
-        let partitions = self.ledger().flow(topic).into_iter().flat_map(|flow| flow.partitions.values());
-        partitions.filter_map(|stored| Some(stored.readers.get(reader)?.longest_delay_ms)).max().unwrap_or(0)
+        let logs = self.ledger().flow(topic).into_iter().flat_map(Flow::logs);
+        logs.filter_map(|(_, stored)| Some(stored.readers.get(reader)?.longest_delay_ms)).max().unwrap_or(0)
     }
 
     /// The longest time that a counted record has waited in a producer, or is waiting now, in milliseconds.
@@ -49,20 +57,24 @@ impl Lab {
     }
 
     fn user_flows(&self) -> impl Iterator<Item = (&str, &Flow)> {
-        self.ledger().counted().filter(|(topic, _)| !topic.starts_with('_') && !self.activity.is_service_topic(topic))
+        self.ledger().counted().filter(|(topic, _)| !self.is_internal_topic(topic))
+    }
+
+    /// Whether a topic has the state of Kafka itself, of Connect or of a registry.
+    pub(crate) fn is_internal_topic(&self, topic: &str) -> bool {
+        ottla_broker::is_internal_topic(topic) || self.activity.is_service_topic(topic)
     }
 
     /// The number of records that a reader has processed, and that a later leader's log lacks.
     pub fn processed_but_gone(&self, topic: &str, reader: &Reader) -> u64 {
-        let partitions = self.ledger().flow(topic).into_iter().flat_map(|flow| flow.partitions.values());
-        partitions
-            .flat_map(|stored| &stored.gone)
+        let logs = self.ledger().flow(topic).into_iter().flat_map(Flow::logs);
+        logs.flat_map(|(_, stored)| &stored.gone)
             .map(|gone| gone.offsets.len() - gone.lost_for(Some(reader)).len())
             .sum()
     }
 
     /// The first records of a count whose contents the lab still has. Each partition gets an equal share of the list.
-    pub(crate) fn counted_records(&self, topic: &str, reader: Option<&Reader>, kind: CountKind) -> Vec<CountedRecord> {
+    pub fn counted_records(&self, topic: &str, reader: Option<&Reader>, kind: CountKind) -> Vec<CountedRecord> {
         let Some(flow) = self.ledger().flow(topic) else { return Vec::new() };
         let kind_of = |failure: &FailureKind| match failure {
             FailureKind::Refused(_) => CountKind::Refused,
@@ -74,9 +86,9 @@ impl Lab {
             (*partition, counted_offsets(flow, stored, reader, kind, self.log_start_offset(topic, *partition)))
         });
         let offsets = Vec::from_iter(offsets.filter(|(_, offsets)| !offsets.is_empty()));
-        for gone in flow.partitions.values().flat_map(|stored| &stored.gone).filter(|_| kind == CountKind::Lost) {
+        for gone in flow.logs().flat_map(|(_, stored)| &stored.gone).filter(|_| kind == CountKind::Lost) {
             let lost = gone.lost_for(reader);
-            let is_lost = |it: &&CountedRecord| it.place.is_some_and(|(_, at)| !lost.within(at..at + 1).is_empty());
+            let is_lost = |it: &&CountedRecord| it.place.is_some_and(|(_, at)| lost.contains(at));
             records.extend(gone.samples.iter().filter(is_lost).cloned());
         }
         for (index, (partition, wanted)) in offsets.iter().enumerate() {
@@ -102,12 +114,19 @@ impl Lab {
             return Vec::new();
         };
         let mut records = Vec::new();
-        for range in offsets.within(marks.log.log_start_offset()..marks.log_end_offset).iter().take(limit) {
-            each_batch(&marks, world.disk(host), range.start, |batch| {
-                let all = samples_of(batch, Some((partition, batch.header.base_offset)));
-                records.extend(all.filter(|record| record.place.is_some_and(|(_, offset)| range.contains(&offset))));
-                records.len() < limit && batch.header.next_offset() < range.end
-            });
+        let mut wanted = offsets.within(marks.log.log_start_offset()..marks.log_end_offset);
+        while let Some(first) = wanted.first().filter(|_| records.len() < limit) {
+            let bytes = marks.log.read(world.disk(host), first, CHUNK_BYTES, marks.log_end_offset, true);
+            for batch in Batches::new(bytes.unwrap_or_default()).map_while(Result::ok) {
+                let own = wanted.remove(0..batch.header.next_offset());
+                if !own.is_empty() && records.len() < limit {
+                    let all = samples_of(&batch, Some((partition, batch.header.base_offset)));
+                    records.extend(all.filter(|record| record.place.is_some_and(|(_, offset)| own.contains(offset))));
+                }
+            }
+            if wanted.first() == Some(first) {
+                break;
+            }
         }
         records.truncate(limit);
         records
@@ -121,16 +140,16 @@ fn counted_offsets(
     kind: CountKind,
     log_start_offset: i64,
 ) -> Ranges {
-    let (unprocessed, floor) = flow.unprocessed(stored, reader, log_start_offset);
+    let Unprocessed { lost, waiting } = flow.unprocessed(stored, reader, log_start_offset);
     let progress = reader.and_then(|reader| stored.readers.get(reader));
     let reads_committed = reader.and_then(|reader| flow.readers.get(reader)).is_some_and(|it| it.reads_committed);
     match (kind, progress) {
         (CountKind::Sent, _) => stored.records.clone(),
         (CountKind::Aborted, _) => stored.aborted.clone(),
-        (CountKind::Waiting, _) => unprocessed.within(floor..i64::MAX),
-        (CountKind::Lost, _) => unprocessed.within(0..floor),
+        (CountKind::Waiting, _) => waiting,
+        (CountKind::Lost, _) => lost,
         (CountKind::Processed, Some(progress)) => {
-            stored.unread(reads_committed).within(progress.start..i64::MAX).without(&unprocessed)
+            stored.unread(reads_committed).within(progress.start..i64::MAX).without(&progress.outstanding)
         }
         (CountKind::Twice, Some(progress)) => progress.repeated.clone(),
         _ => Ranges::default(),

@@ -2,6 +2,7 @@
 
 use super::readings::Reading;
 use ottla_collections::OrderedSet;
+use ottla_lab::Acknowledged;
 use ottla_lab::{AssignmentSpan, Behavior, MemberEvent};
 
 fn group_of(behavior: &Behavior) -> Option<&str> {
@@ -11,29 +12,21 @@ fn group_of(behavior: &Behavior) -> Option<&str> {
 
 impl Reading<'_> {
     /// The records that were acknowledged with `acks=all` by a leader that is still the only broker to have them.
-    pub(super) fn acknowledged_alone(self) -> u32 {
-        let activity = self.facts.activity;
-        let mut count = 0;
-        for ((topic, partition), batches) in activity.acknowledged().iter().filter(|(key, _)| key.0 == self.args.topic)
-        {
+    pub(super) fn acknowledged_alone(self) -> u64 {
+        let topic = self.args.topic;
+        let is_alone = |batch: &&Acknowledged| {
+            // A follower that loses power loses records that it had, so the ISR at the time counts too.
+            let mut changes = self.facts.activity.partition_steps().iter().filter(|change| change.topic == topic);
+            let known_at = batch.at.plus_millis(crate::predicate::OBSERVATION_DELAY_MS);
+            let change = changes.rfind(|change| change.partition == batch.partition && change.at <= known_at);
             let logs = self.facts.view.brokers.iter().flat_map(|broker| &broker.replicas);
-            let logs = logs.filter(|log| log.topic == *topic && log.partition == *partition);
-            for batch in batches.iter().filter(|batch| batch.acks == -1) {
-                // A follower that loses power loses records that it had, so the ISR at the time counts too.
-                let mut changes = activity.partition_steps().iter().filter(|change| change.topic == *topic);
-                let known_at = batch.at.plus_millis(crate::predicate::OBSERVATION_DELAY_MS);
-                let change = changes.rfind(|change| change.partition == *partition && change.at <= known_at);
-                // A former leader can have another record at the same offset.
-                let holders = logs
-                    .clone()
-                    .filter(|log| log.diverges_at.unwrap_or(log.log_end_offset) > batch.base_offset)
-                    .count();
-                if holders == 1 && change.is_some_and(|change| change.after.isr.len() == 1) {
-                    count += batch.records;
-                }
-            }
-        }
-        count
+            let logs = logs.filter(|log| log.topic == topic && log.partition == batch.partition);
+            // A former leader can have another record at the same offset.
+            let holders = logs.filter(|log| log.diverges_at.unwrap_or(log.log_end_offset) > batch.base_offset);
+            holders.count() == 1 && change.is_some_and(|change| change.after.isr.len() == 1)
+        };
+        let batches = self.facts.ledger.acknowledged(topic).filter(|batch| batch.acks == -1);
+        batches.filter(is_alone).map(|batch| batch.records).sum()
     }
 
     /// The partitions that a member revoked and was assigned again in the next generation, without leaving its group.
@@ -84,7 +77,7 @@ impl Reading<'_> {
                 continue;
             }
             // Records from before the group's first position were never its work. Without one, its first start counts.
-            let mut batches = activity.acknowledged().get(key).into_iter().flatten();
+            let mut batches = self.facts.ledger.acknowledged_in(topic, key.1);
             let first_new = batches.find(|batch| batch.at >= first_command.at).map(|batch| batch.base_offset);
             let from = first.starts.get(key).map(|start| start.offset).or(first_new).unwrap_or(start.offset);
             missed.extend((from..start.offset).map(|offset| (key.1, offset)).filter(|it| !processed.contains(it)));

@@ -58,7 +58,7 @@ impl Measure {
     /// Whether its topic, group or node is unknown to the cluster. Some measures are 0 then.
     pub(crate) fn lacks_subject(&self, facts: &Facts<'_>) -> bool {
         let Arguments { topic, group, node, .. } = self.arguments();
-        let had_records = facts.activity.acknowledged().keys().any(|(name, _)| name == topic);
+        let had_records = facts.ledger.acknowledged(topic).next().is_some();
         let has_topic = topic.is_empty() || had_records || facts.topic(topic).is_some();
         let has_group = group.is_empty() || facts.view.groups.iter().any(|row| row.id == group);
         let has_node = node.is_empty() || node.parse().is_ok_and(|id| facts.lab.cluster().host(id).is_some());

@@ -168,7 +168,7 @@ pub(super) const MEASURES: &[(&str, Read)] = &[
     ("uncommitted TOPIC", |r| r.count_outcome(TransactionOutcome::Open)),
     // The number of acknowledged records.
     // Example: acknowledged orders >= 10
-    ("acknowledged TOPIC", |r| text(r.acked_batch_sizes().sum::<u32>())),
+    ("acknowledged TOPIC", |r| text(r.acked_batch_sizes().sum::<u64>())),
     // The longest time in seconds between two consecutive acknowledgements to one producer, or since the last one if
     // its producer is still running.
     // Example: longest_pause orders <= 15
@@ -559,9 +559,8 @@ impl<'a> Reading<'a> {
     /// The longest gap between two consecutive acknowledgements of the topic that went to the same producer. The time
     /// since the last acknowledgement counts too, if its producer is still running.
     fn longest_pause_ms(self) -> u64 {
-        let partitions = self.facts.activity.acknowledged().iter().filter(|((topic, _), _)| topic == self.args.topic);
-        let mut times: Vec<_> =
-            partitions.flat_map(|(_, batches)| batches).map(|batch| (batch.at, batch.pid)).collect();
+        let mut times =
+            Vec::from_iter(self.facts.ledger.acknowledged(self.args.topic).map(|batch| (batch.at, batch.pid)));
         times.stable_sort();
         let running = times.last().map(|(_, pid)| *pid).filter(|pid| self.facts.lab.world().is_alive(*pid));
         times.extend(running.map(|pid| (self.facts.lab.now(), pid)));
@@ -571,11 +570,8 @@ impl<'a> Reading<'a> {
 
     /// The longest time between the last acknowledgement of the topic's exited producers and the first one of the next.
     fn longest_without_producer_ms(self) -> u64 {
-        let (lab, acknowledged) = (self.facts.lab, self.facts.activity.acknowledged());
-        let mut spans = OrderedMap::new();
-        for batch in
-            acknowledged.iter().filter(|((topic, _), _)| topic == self.args.topic).flat_map(|(_, batches)| batches)
-        {
+        let (lab, mut spans) = (self.facts.lab, OrderedMap::new());
+        for batch in self.facts.ledger.acknowledged(self.args.topic) {
             let end = if lab.world().is_alive(batch.pid) { lab.now() } else { batch.at };
             let span = spans.entry(batch.pid).or_insert((batch.at, end));
             *span = (span.0.min(batch.at), span.1.max(end));
@@ -591,10 +587,8 @@ impl<'a> Reading<'a> {
     }
 
     /// The number of records in each acknowledged batch.
-    fn acked_batch_sizes(self) -> impl Iterator<Item = u32> {
-        let partitions =
-            self.facts.activity.acknowledged().iter().filter(move |((topic, _), _)| topic == self.args.topic);
-        partitions.flat_map(|(_, batches)| batches).map(|batch| batch.records)
+    fn acked_batch_sizes(self) -> impl Iterator<Item = u64> {
+        self.facts.ledger.acknowledged(self.args.topic).map(|batch| batch.records)
     }
 
     /// The offsets that a consumer of the topic has received. `NUMBER` selects it: 1 (the default) is the newest, 2 the one before.

@@ -58,10 +58,10 @@ impl Facts<'_> {
     /// The codec with the fewest bytes per record. The error lists the codecs that have not been measured yet.
     fn best_codec(&self, topic_prefix: &str, codecs: &[String], records: u32) -> Result<&'static str, String> {
         let mut sizes: OrderedMap<&'static str, (u64, u64)> = OrderedMap::new();
-        let partitions = self.activity.acknowledged().iter().filter(|((topic, _), _)| topic.starts_with(topic_prefix));
-        for batch in partitions.flat_map(|(_, batches)| batches) {
+        let topics = self.ledger.acknowledged_topics().into_iter().filter(|topic| topic.starts_with(topic_prefix));
+        for batch in topics.flat_map(|topic| self.ledger.acknowledged(topic)) {
             let (record_count, bytes) = sizes.entry(batch.codec).or_default();
-            *record_count += u64::from(batch.records);
+            *record_count += batch.records;
             *bytes += batch.bytes;
         }
         let is_measured =
@@ -76,9 +76,7 @@ impl Facts<'_> {
     }
 
     fn uses_codec(&self, topic: &str, best: &str) -> Verdict {
-        let batches =
-            self.activity.acknowledged().iter().filter(|((name, _), _)| name == topic).flat_map(|(_, batches)| batches);
-        match batches.max_by_key(|batch| batch.at).map(|batch| batch.codec) {
+        match self.ledger.acknowledged(topic).max_by_key(|batch| batch.at).map(|batch| batch.codec) {
             None => Verdict::Missing(msg!(goal_topic_empty, topic)),
             Some(codec) => done_if(codec == best, || msg!(goal_codec_not_best, topic, codec)),
         }

@@ -73,8 +73,7 @@ impl NetworkPredicate {
 }
 
 fn was_served(facts: &Facts<'_>, route: &ClientRoute, topic: &str) -> bool {
-    let partitions = facts.activity.acknowledged().iter().filter(|((name, _), _)| name == topic);
-    partitions.flat_map(|(_, batches)| batches).any(|batch| batch.pid.0 == route.pid)
+    facts.ledger.acknowledged(topic).any(|batch| batch.pid.0 == route.pid)
         || facts.activity.reads().iter().any(|record| record.pid.0 == route.pid && record.topic == topic)
 }
 

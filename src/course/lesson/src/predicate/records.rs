@@ -100,9 +100,7 @@ impl RecordPredicate {
 impl Facts<'_> {
     /// The number of the topic's records that were acknowledged from `after` on.
     pub(super) fn acknowledged_count(&self, topic: &str, after: Time) -> u64 {
-        let batches =
-            self.activity.acknowledged().iter().filter(|((name, _), _)| name == topic).flat_map(|(_, batches)| batches);
-        batches.filter(|batch| batch.at >= after).map(|batch| u64::from(batch.records)).sum()
+        self.ledger.acknowledged(topic).filter(|batch| batch.at >= after).map(|batch| batch.records).sum()
     }
 
     fn max_consumed_count(&self, topic: &str) -> u64 {

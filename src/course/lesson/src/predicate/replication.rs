@@ -227,8 +227,7 @@ impl Facts<'_> {
     }
 
     fn acknowledged_with(&self, topic: &str, acks: i16) -> bool {
-        let all = self.activity.acknowledged().iter();
-        all.filter(|((name, _), _)| name == topic).flat_map(|(_, batches)| batches).any(|batch| batch.acks == acks)
+        self.ledger.acknowledged(topic).any(|batch| batch.acks == acks)
     }
 
     fn follower_rejoined(&self, topic: &str, by_leader: bool) -> Verdict {
@@ -243,12 +242,12 @@ impl Facts<'_> {
     }
 
     fn acknowledged_while_out(&self, topic: &str, departure: &IsrDeparture) -> u64 {
-        let batches = self.activity.acknowledged().get(&(topic.to_owned(), departure.partition));
+        let batches = self.ledger.acknowledged_in(topic, departure.partition);
         let is_while_out = |batch: &&Acknowledged| {
             batch.at.plus_millis(OBSERVATION_DELAY_MS) >= departure.at
                 && departure.returned.is_none_or(|returned| batch.at < returned)
         };
-        batches.into_iter().flatten().filter(is_while_out).map(|batch| u64::from(batch.records)).sum()
+        batches.filter(is_while_out).map(|batch| batch.records).sum()
     }
 
     fn fully_replicated(&self, topic: &str, at_least: u32) -> Verdict {
@@ -287,10 +286,8 @@ impl Facts<'_> {
             waits.iter().map(move |(high_watermark, fetch)| (partition, *high_watermark, fetch))
         });
         let was_in_log = |partition: &(String, i32), high_watermark: i64, fetch: &EmptyFetch| {
-            let batches = self.activity.acknowledged().get(partition);
-            batches
-                .into_iter()
-                .flatten()
+            self.ledger
+                .acknowledged_in(topic, partition.1)
                 .any(|batch| batch.base_offset >= high_watermark && fetch.at >= batch.asked_at.plus_millis(MIN_WAIT_MS))
         };
         all.filter(|(partition, offset, fetch)| was_in_log(partition, *offset, fetch))
@@ -324,9 +321,7 @@ impl Facts<'_> {
         let Some(at) = self.refused_at(topic, error) else {
             return Verdict::Missing(msg!(goal_not_rejected, topic, error));
         };
-        let batches =
-            self.activity.acknowledged().iter().filter(|((name, _), _)| name == topic).flat_map(|(_, batches)| batches);
-        let mut later = batches.filter(|batch| batch.at > at);
+        let mut later = self.ledger.acknowledged(topic).filter(|batch| batch.at > at);
         done_if(later.any(|batch| batch.acks == -1), || msg!(goal_not_accepted_since, topic))
     }
 }

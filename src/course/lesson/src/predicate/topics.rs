@@ -2,7 +2,6 @@
 
 use super::{Verdict, done_if};
 use crate::{Facts, messages::msg};
-use ottla_collections::OrderedSet;
 use ottla_view::TopicRow;
 use serde::Deserialize;
 
@@ -118,10 +117,8 @@ impl Facts<'_> {
     }
 
     fn auto_created_topics(&self) -> u64 {
-        let written = self.activity.acknowledged().keys().map(|(topic, _)| topic.as_str());
-        let written: OrderedSet<&str> =
-            written.filter(|topic| self.topic(topic).is_some() && !self.was_created_explicitly(topic)).collect();
-        written.len() as u64
+        let written = self.ledger.acknowledged_topics().into_iter();
+        written.filter(|topic| self.topic(topic).is_some() && !self.was_created_explicitly(topic)).count() as u64
     }
 
     fn require_count(

@@ -233,7 +233,7 @@ pub(super) fn line_is_running(lab: &Lab, run: &ProgramRun) -> bool {
 }
 
 fn has_produced(lab: &Lab, run: &ProgramRun) -> bool {
-    lab.activity().acknowledged().values().any(|batches| batches.iter().rev().any(|batch| batch.pid == run.pid))
+    lab.ledger().acknowledged_to(run.pid).next_back().is_some()
 }
 
 /// Whether a producer logged an exception and had no record acknowledged. The console producer still exits with status

@@ -90,7 +90,7 @@ fn has_lasting_effect(lab: &Lab, id: ActionId, action: &Action) -> bool {
 
 pub(crate) fn has_changed_cluster(lab: &Lab, run: &ProgramRun) -> bool {
     let Some(behavior) = lab.activity().behavior(run.pid) else { return false };
-    let has_produced = || lab.activity().acknowledged().values().flatten().any(|batch| batch.pid == run.pid);
+    let has_produced = || lab.ledger().acknowledged_to(run.pid).next().is_some();
     // Without an explicit group ID, the console consumer joins a new group on each run.
     let group = lab.activity().members().get(run.pid).map(|member| member.group.as_str());
     let has_group = group.is_some_and(|group| !group.is_empty() && !group.starts_with("console-consumer-"));

@@ -22,7 +22,7 @@ use ottla_wire::{
 use ottla_world::{Context, Time};
 
 /// Whether this is one of Kafka's internal topics.
-pub(crate) fn is_internal(name: &str) -> bool {
+pub fn is_internal(name: &str) -> bool {
     matches!(name, "__consumer_offsets" | "__transaction_state" | "__share_group_state")
 }
 

@@ -29,7 +29,7 @@ pub(crate) use fetch::{FetchParams, FetchScope, PartitionFetch};
 pub(crate) use forward::failure;
 pub(crate) use groups::{OFFSETS_TOPIC, PendingReplies, SHARE_KEY_TYPE};
 pub(crate) use internal_topics::CreationErrors;
-pub(crate) use metadata::is_internal;
+pub use metadata::is_internal;
 pub(crate) use share::{AcknowledgeStatus, ShareRequest};
 pub(crate) use topic_ids::resolve_topic_names;
 pub(crate) use transactions::{DelayedMarkers, Transactions, has_transactional_records};

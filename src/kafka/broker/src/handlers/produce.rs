@@ -3,19 +3,20 @@
 
 use super::{metadata::is_internal, transactions::Verified};
 use crate::{
-    connections::RequestId,
+    AppendedBatch, BatchContent, DuplicateBatch,
+    connections::{InFlightRequest, RequestId},
     node::Broker,
     purgatory::DelayedProduce,
-    replica::{Role, TopicIdPartition},
+    replica::{Partition, Role, TopicIdPartition},
     server_log,
 };
 use bytes::Bytes;
 use ottla_collections::{OrderedMap, OrderedSet, StableSort};
 use ottla_fact::{Fact, LogFact};
-use ottla_log::{AppendOptions, AppendOrigin, LogError, Verification, VerificationGuard};
-use ottla_records::{Compression, Limits};
+use ottla_log::{AppendInfo, AppendOptions, AppendOrigin, LogError, Verification, VerificationGuard};
+use ottla_records::{BatchHeader, Compression, Limits};
 use ottla_wire::{
-    BrokerId, ErrorCode, ResponseKind,
+    BrokerId, ErrorCode, ResponseKind, Uuid,
     messages::{
         ProduceRequest, ProduceResponse,
         produce_request::TopicProduceData,
@@ -66,7 +67,7 @@ impl Broker {
                     }
                     Some(topic_partition) => {
                         let params = (acks, verified.guards.get(&topic_partition).copied(), &mut limits);
-                        self.append_metered(cx, topic_partition, data.records.unwrap_or_default(), params)
+                        self.append_metered(cx, id, topic_partition, data.records.unwrap_or_default(), params)
                     }
                     None => Err(Box::new(error_response(unknown))),
                 };
@@ -163,12 +164,13 @@ impl Broker {
     fn append_metered(
         &mut self,
         cx: &mut Context<'_>,
+        id: RequestId,
         topic_partition: TopicIdPartition,
         records: Bytes,
         params: (i16, Option<VerificationGuard>, &mut Limits),
     ) -> Result<(PartitionProduceResponse, i64), Box<PartitionProduceResponse>> {
         let bytes = records.len() as u64;
-        let appended = self.append(cx, topic_partition, records, params);
+        let appended = self.append(cx, id, topic_partition, records, params);
         let outcome = match &appended {
             Ok((row, end_offset)) => Ok(end_offset - row.base_offset),
             Err(row) => Err(ErrorCode::from_code(row.error_code)),
@@ -181,6 +183,7 @@ impl Broker {
     fn append(
         &mut self,
         cx: &mut Context<'_>,
+        id: RequestId,
         topic_partition: TopicIdPartition,
         records: Bytes,
         (acks, guard, limits): (i16, Option<VerificationGuard>, &mut Limits),
@@ -228,12 +231,7 @@ impl Broker {
                 return Err(Box::new(append_error_response(&error, start)));
             }
         };
-        if info.is_duplicate
-            && let Ok(header) = ottla_records::BatchHeader::parse(&records)
-        {
-            let (topic, partition, producer_id) = (partition.topic.clone(), partition.index, header.producer_id);
-            cx.note(crate::DuplicateBatch { topic, partition, base_offset: info.first_offset, producer_id });
-        }
+        report_append(cx, (topic_partition.0, partition), self.connections.waiting(id), &records, &info);
         server_log::segment_rolled(cx, &partition.log, info.rolled_segment);
         let row = PartitionProduceResponse::default()
             .with_base_offset(info.first_offset)
@@ -282,6 +280,28 @@ impl Broker {
             self.respond_produce(cx, id, done.response);
         }
     }
+}
+
+/// Reports where the log has a request's batch.
+fn report_append(
+    cx: &mut Context<'_>,
+    (topic_id, partition): (Uuid, &Partition),
+    request: Option<&InFlightRequest>,
+    records: &[u8],
+    info: &AppendInfo,
+) {
+    let Ok(header) = BatchHeader::parse(records) else { return };
+    if info.is_duplicate {
+        let (topic, partition, producer_id) = (partition.topic.clone(), partition.index, header.producer_id);
+        return cx.note(DuplicateBatch { topic, partition, base_offset: info.first_offset, producer_id });
+    }
+    let content = BatchContent::Records {
+        request: request.map(|request| (request.connection, request.correlation_id)),
+        crc: header.crc,
+        transaction: header.is_transactional().then_some(header.producer_id),
+    };
+    let (leader_epoch, offsets) = (partition.state.leader_epoch, info.first_offset..info.last_offset + 1);
+    cx.note(AppendedBatch { partition: partition.name(), topic_id, leader_epoch, offsets, content });
 }
 
 /// The first Produce version that supports zstd (KIP-110).

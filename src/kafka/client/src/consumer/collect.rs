@@ -6,12 +6,12 @@ use super::ConsumerEvent;
 use super::fetcher::FetchTarget;
 use super::record::{ConsumerRecord, batch_leader_epoch};
 use super::subscription::FetchState;
-use crate::flow::Origin;
+use crate::flow::{FetchSource, Origin};
 use crate::{JavaError, TopicPartition};
 use bytes::Bytes;
 use ottla_collections::{OrderedSet, StableSort};
 use ottla_records::{Batch, Batches, ControlType, Limits, Record};
-use ottla_wire::{ErrorCode, messages::fetch_response::PartitionData};
+use ottla_wire::{ErrorCode, Uuid, messages::fetch_response::PartitionData};
 use ottla_world::Context;
 use std::collections::VecDeque;
 
@@ -29,6 +29,7 @@ pub(crate) struct CompletedFetch {
     /// The first offset and producer ID of each aborted transaction, sorted by offset.
     aborted: Vec<(i64, i64)>,
     parsed: Option<ParsedRecords>,
+    source: FetchSource,
 }
 
 /// Records that are ready to be returned to the application.
@@ -44,7 +45,7 @@ struct ParsedRecords {
 }
 
 impl CompletedFetch {
-    pub(super) fn new(target: &FetchTarget, data: &PartitionData) -> CompletedFetch {
+    pub(super) fn new(target: &FetchTarget, topic_id: Uuid, data: &PartitionData) -> CompletedFetch {
         let mut aborted: Vec<(i64, i64)> = data
             .aborted_transactions
             .iter()
@@ -61,6 +62,7 @@ impl CompletedFetch {
             records: data.records.clone().unwrap_or_default(),
             aborted,
             parsed: None,
+            source: FetchSource { topic_id, requested_at: target.requested_at },
         }
     }
 
@@ -76,7 +78,7 @@ impl CompletedFetch {
     }
 
     fn parse(&mut self, read_committed: bool, check_crcs: bool) -> &mut ParsedRecords {
-        let CompletedFetch { partition, offset, records, aborted, parsed, .. } = self;
+        let CompletedFetch { partition, offset, records, aborted, parsed, source, .. } = self;
         parsed.get_or_insert_with(|| {
             let mut parsed = ParsedRecords { next_offset: *offset, ..ParsedRecords::default() };
             let mut aborted_producers: OrderedSet<i64> = OrderedSet::new();
@@ -111,6 +113,9 @@ impl CompletedFetch {
                 }
                 parsed.next_offset = parsed.next_offset.max(batch.header.next_offset());
                 parsed.last_epoch = batch_leader_epoch(&batch).or(parsed.last_epoch);
+            }
+            for record in &mut parsed.records {
+                record.source = *source;
             }
             parsed
         })

@@ -26,6 +26,7 @@ pub(crate) struct FetchTarget {
     pub(crate) partition: TopicPartition,
     pub(crate) offset: i64,
     leader_epoch: Option<i32>,
+    pub(super) requested_at: Time,
 }
 
 impl Consumer {
@@ -70,6 +71,7 @@ impl Consumer {
                 partition: partition.clone(),
                 offset: position.offset,
                 leader_epoch: position.leader_epoch,
+                requested_at: now,
             };
             by_node.entry(node.id).or_insert_with(|| (node.clone(), Vec::new())).1.push(target);
         }
@@ -178,7 +180,7 @@ impl Consumer {
                     state.readable_end =
                         Some(if self.config.read_committed { data.last_stable_offset } else { data.high_watermark });
                 }
-                self.buffered.push_back(CompletedFetch::new(target, data));
+                self.buffered.push_back(CompletedFetch::new(target, topic.topic_id, data));
             }
         }
         self.mark_omitted_as_caught_up(targets);

@@ -1,6 +1,6 @@
 //! The records and events that a consumer returns. Records of one partition are returned in offset order.
 
-use crate::{JavaError, TopicPartition};
+use crate::{JavaError, TopicPartition, flow::FetchSource};
 use bytes::Bytes;
 use ottla_records::{Batch, Record, TimestampType};
 use std::collections::BTreeMap;
@@ -39,6 +39,8 @@ pub struct ConsumerRecord {
     pub headers: Vec<(String, Option<Bytes>)>,
     /// The delivery count, for records consumed through a share group.
     pub delivery_count: Option<i16>,
+    /// The fetch that returned it.
+    pub source: FetchSource,
 }
 
 impl ConsumerRecord {
@@ -59,6 +61,7 @@ impl ConsumerRecord {
             value: record.value,
             headers: headers.map(|h| (String::from_utf8_lossy(&h.key).into_owned(), h.value)).collect(),
             delivery_count: None,
+            source: FetchSource::default(),
         }
     }
 }

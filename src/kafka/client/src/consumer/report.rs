@@ -22,7 +22,8 @@ impl Consumer {
         for (first, offsets) in flow::runs(records) {
             let (partition, epoch) = (crate::TopicPartition::new(&first.topic, first.partition), first.leader_epoch);
             let age_ms = cx.wall_ms().saturating_sub(first.timestamp_ms).try_into().unwrap_or(0);
-            cx.note(FlowFact::Read { reader: self.reader_info(), partition, offsets, epoch, age_ms, handling });
+            let (reader, source) = (self.reader_info(), first.source);
+            cx.note(FlowFact::Read { reader, partition, offsets, epoch, source, age_ms, handling });
         }
     }
 
@@ -38,6 +39,12 @@ impl Consumer {
             reads_committed: self.config.read_committed,
             reports_processing: self.reporting == Reporting::Processed,
         }
+    }
+
+    /// Whether it has fetched or returned records of an assigned partition from `offset` on.
+    pub fn has_fetched(&self, partition: &crate::TopicPartition, offset: i64) -> bool {
+        let is_buffered = self.buffered.iter().any(|fetched| fetched.partition == *partition);
+        self.position(partition).is_some_and(|position| position > offset || is_buffered)
     }
 
     /// Whether the application has paused a partition.

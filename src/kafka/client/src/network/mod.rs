@@ -240,6 +240,11 @@ impl NetworkClient {
         (version >= low.max(min)).then_some(version)
     }
 
+    /// The connection to a node, if there is one.
+    pub(crate) fn connection_to(&self, node: i32) -> Option<ottla_world::ConnectionId> {
+        self.nodes.get(&node)?.connection
+    }
+
     /// Sends a request to a ready node. Returns the tag of its [`Completion`].
     pub(crate) fn send(&mut self, cx: &mut Context<'_>, node: i32, mut request: Outgoing) -> u64 {
         fit_request(request.version, &mut request.body);

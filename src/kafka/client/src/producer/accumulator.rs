@@ -129,6 +129,7 @@ impl Accumulator {
         };
         let builder = BatchBuilder::new(config.compression, config.compression_level, TimestampType::CreateTime);
         let batch = ProducerBatch {
+            request: None,
             partition,
             builder,
             records: Vec::new(),

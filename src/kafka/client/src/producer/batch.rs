@@ -33,6 +33,8 @@ pub(crate) struct ProducerBatch {
     /// Whether the batch is closed for appends.
     pub(crate) closed: bool,
     pub(crate) attempts: i64,
+    /// The request of the last attempt.
+    pub(crate) request: Option<crate::flow::RequestRef>,
     /// The earliest time for a retry.
     pub(crate) retry_at: Time,
     /// The leader epoch of the last attempt. A leader change skips the retry backoff.

@@ -60,6 +60,8 @@ pub struct Producer {
     events: Vec<ProducerEvent>,
     /// The facts that the next `poll` reports.
     flow: Vec<FlowFact>,
+    /// The connection of its first `Produce` request.
+    first_connection: Option<ottla_world::ConnectionId>,
     /// Errors to log after the events have been delivered.
     deferred_error_logs: Vec<String>,
     log: Vec<LogLine>,
@@ -107,6 +109,7 @@ impl Producer {
             metrics: ProducerMetrics::default(),
             events: Vec::new(),
             flow: Vec::new(),
+            first_connection: None,
             deferred_error_logs: Vec::new(),
             log: common.log,
             state: State::Open,

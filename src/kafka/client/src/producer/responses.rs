@@ -201,9 +201,9 @@ impl Producer {
             idempotence.on_batch_completed(id, &batch, batch_response.base_offset);
         }
         let unconfirmed = (self.config.acks == 0).then(|| batch.encode());
-        let ProducerBatch { partition, records, created, .. } = batch;
+        let ProducerBatch { partition, records, created, request, .. } = batch;
         let (count, age_ms) = (records.len() as u64, cx.now().millis_since(created));
-        self.flow.push(FlowFact::Delivered { partition: partition.clone(), count, age_ms, unconfirmed });
+        self.flow.push(FlowFact::Delivered { partition: partition.clone(), request, count, age_ms, unconfirmed });
         self.metrics.records_delivered += records.len() as u64;
         let mut offset = batch_response.base_offset;
         for record in records {
@@ -286,7 +286,7 @@ impl Producer {
             let records = encoded.records(&mut Limits::default()).unwrap_or_default();
             self.flow.push(FlowFact::Failed {
                 topic: batch.partition.topic.clone(),
-                batch: Some((batch.partition.partition, encoded.header.crc)),
+                batch: Some((batch.partition.partition, batch.request)),
                 records: records.into_iter().map(|record| (record.key, record.value)).collect(),
                 error: record_error(0),
             });

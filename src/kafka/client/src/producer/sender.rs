@@ -6,6 +6,7 @@ use super::accumulator::DrainContext;
 use super::batch::BatchId;
 use super::transaction::Transaction;
 use crate::TopicPartition;
+use crate::flow::{Dispatch, FlowFact};
 use crate::network::{Outcome, Outgoing};
 use bytes::Bytes;
 use ottla_collections::OrderedMap;
@@ -144,6 +145,8 @@ impl Producer {
         let mut batches = OrderedMap::new();
         let mut topics: OrderedMap<String, Vec<(i32, Bytes)>> = OrderedMap::new();
         let mut records = 0;
+        let (connection, correlation_id) = (self.network.connection_to(node), self.network.next_correlation_id());
+        self.first_connection = self.first_connection.or(connection);
         for id in drained {
             let Some(batch) = self.accumulator.batches.get_mut(&id) else { continue };
             let bytes = batch.build(self.transaction.is_some());
@@ -153,8 +156,14 @@ impl Producer {
             self.metrics.batch_sent(batch.records.len() as u64, size, uncompressed, waited_ms);
             super::metrics::record_batch(&mut self.network.sensors, batch, size, uncompressed, now);
             records += batch.records.len();
+            let retry_of = std::mem::replace(&mut batch.request, connection.map(|id| (id, correlation_id)));
             if self.config.compression != Compression::None {
                 self.accumulator.update_compression_ratio(&partition.topic, uncompressed, size);
+            }
+            if let (Some(producer), Some(connection)) = (self.first_connection, connection) {
+                let (request, acks) = ((connection, correlation_id), self.config.acks);
+                let dispatch = Dispatch { producer, request, retry_of, acks };
+                self.flow.push(FlowFact::Dispatched { partition: partition.clone(), dispatch, batch: bytes.clone() });
             }
             topics.entry(partition.topic.clone()).or_default().push((partition.partition, bytes));
             if self.config.max_in_flight == 1 {
@@ -162,7 +171,7 @@ impl Producer {
             }
             batches.insert(partition, id);
         }
-        let request = self.produce_request(node, topics);
+        let request = Outgoing { correlation_id: Some(correlation_id), ..self.produce_request(node, topics) };
         let tag = self.network.send(cx, node, request);
         self.metrics.produce_requests += 1;
         self.network.sensors.record(crate::Sensor::RecordsPerRequest, records as f64);

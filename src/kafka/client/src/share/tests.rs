@@ -16,6 +16,7 @@ fn record(offset: i64) -> ConsumerRecord {
         value: None,
         headers: Vec::new(),
         delivery_count: Some(1),
+        source: crate::flow::FetchSource::default(),
     }
 }
 

@@ -34,6 +34,7 @@ pub(crate) fn view() -> LabView {
             member: None,
             producer: None,
             records: 2,
+            produced: 0,
             writes: Vec::new(),
             reads: vec!["orders".into()],
             reads_committed: false,

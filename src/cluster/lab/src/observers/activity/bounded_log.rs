@@ -37,7 +37,7 @@ impl<T> BoundedLog<T> {
     }
 
     /// Iterates over the elements, oldest first.
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> + Clone {
         self.full_chunks.iter().flat_map(|chunk| chunk.iter()).chain(&self.last_chunk)
     }
 

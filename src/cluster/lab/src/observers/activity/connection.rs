@@ -2,8 +2,8 @@
 //! Frames that cannot be decoded are skipped.
 
 use super::{
-    Acknowledged, Activity, FetchStart, OpenConnection, Refusal, TLS_FRAME, coordination::PendingCommit,
-    members::MemberKey, streams::ClientRole, streams_groups,
+    Activity, FetchStart, OpenConnection, Refusal, TLS_FRAME, coordination::PendingCommit, members::MemberKey,
+    streams::ClientRole, streams_groups,
 };
 use crate::{messages::msg, observers::ledger::ProduceExchange};
 use bytes::Bytes;
@@ -42,8 +42,8 @@ pub(super) struct ObservedConnection {
     service_group: Option<String>,
     /// The server's node id, until its first response.
     node_before_response: Option<i32>,
-    /// The pending requests with their correlation ids, in the order sent. Responses arrive in the same order.
-    pending: VecDeque<(i32, PendingRequest)>,
+    /// The pending requests, in the order sent. Responses arrive in the same order.
+    pending: VecDeque<PendingRequest>,
     /// The partitions being fetched. Within a fetch session, requests and responses list only what changed (KIP-227).
     fetch_states: OrderedMap<(String, i32), PartitionFetch>,
 }
@@ -60,6 +60,7 @@ struct PartitionFetch {
 /// A request that is waiting for its response.
 #[derive(Clone, Debug)]
 struct PendingRequest {
+    correlation_id: i32,
     api_key: i16,
     version: i16,
     /// When it was sent.
@@ -109,12 +110,12 @@ impl ObservedConnection {
     }
 
     fn pending_mut(&mut self, correlation_id: i32) -> Option<&mut PendingRequest> {
-        self.pending.iter_mut().find(|(id, _)| *id == correlation_id).map(|(_, pending)| pending)
+        self.pending.iter_mut().find(|pending| pending.correlation_id == correlation_id)
     }
 
     fn take(&mut self, correlation_id: i32) -> Option<PendingRequest> {
-        let index = self.pending.iter().position(|(id, _)| *id == correlation_id)?;
-        self.pending.remove(index).map(|(_, pending)| pending)
+        let index = self.pending.iter().position(|pending| pending.correlation_id == correlation_id)?;
+        self.pending.remove(index)
     }
 
     /// If a client on the laptop has an overdue request on this connection, returns the node and the time the request
@@ -124,8 +125,7 @@ impl ObservedConnection {
             [ApiKey::JoinGroup as i16, ApiKey::SyncGroup as i16].contains(&pending.api_key)
                 || now < pending.sent_at.plus_millis(MAX_RESPONSE_MS)
         };
-        let since =
-            self.pending.iter().find(|(_, pending)| !may_still_respond(pending)).map(|(_, pending)| pending.sent_at)?;
+        let since = self.pending.iter().find(|pending| !may_still_respond(pending))?.sent_at;
         Some((self.node()?, since))
     }
 
@@ -133,7 +133,7 @@ impl ObservedConnection {
     pub(super) fn produce_in_transit(&self) -> Option<Time> {
         let is_in_transit =
             |request: &&PendingRequest| request.api_key == ApiKey::Produce as i16 && request.at == Time::ZERO;
-        self.pending.iter().map(|(_, request)| request).find(is_in_transit).map(|request| request.sent_at)
+        self.pending.iter().find(is_in_transit).map(|request| request.sent_at)
     }
 
     /// The server's node id, if the client runs on the laptop.
@@ -154,6 +154,7 @@ impl ObservedConnection {
         if from == self.client {
             let Some((api_key, version, correlation_id)) = ottla_wire::peek_api(frame) else { return (-1, false) };
             let pending = PendingRequest {
+                correlation_id,
                 api_key,
                 version,
                 sent_at: at,
@@ -166,7 +167,7 @@ impl ObservedConnection {
             if self.pending.len() >= MAX_PENDING_REQUESTS {
                 self.pending.pop_front();
             }
-            self.pending.push_back((correlation_id, pending));
+            self.pending.push_back(pending);
             return (api_key, false);
         }
         let pending = ottla_wire::peek_correlation_id(frame).and_then(|id| self.pending_mut(id));
@@ -182,7 +183,7 @@ impl Activity {
             return Some(FrameKind::Request);
         }
         let correlation_id = ottla_wire::peek_correlation_id(frame)?;
-        let (_, request) = observed.pending.iter().find(|(id, _)| *id == correlation_id)?;
+        let request = observed.pending.iter().find(|pending| pending.correlation_id == correlation_id)?;
         Some(FrameKind::Response { api_key: request.api_key, version: request.version })
     }
 
@@ -239,7 +240,7 @@ impl Activity {
             RequestKind::Fetch(_) => seen.has_fetched = true,
             _ => {}
         }
-        let (pid, node) = (observed.client, observed.node());
+        let (pid, node, id) = (observed.client, observed.node(), (observed.open.id, request.correlation_id));
         let commit = match &request.body {
             RequestKind::JoinGroup(join) if self.is_service(pid) => {
                 observed.service_group = Some(join.group_id.to_string());
@@ -255,14 +256,14 @@ impl Activity {
         match request.body {
             RequestKind::Produce(produce) => {
                 pending.acks = produce.acks;
-                let exchange = ProduceExchange { at, pid, node, acks: produce.acks };
+                let exchange = ProduceExchange { at, pid, node, acks: produce.acks, request: id };
                 for topic in produce.topic_data {
                     let name = self.topic_names.get(topic.topic_id.as_bytes()).cloned();
                     let name = if topic.name.0.is_empty() { name.unwrap_or_default() } else { topic.name.to_string() };
                     for (index, records) in topic.partition_data.into_iter().filter_map(|p| Some((p.index, p.records?)))
                     {
                         for batch in Batches::new(records.clone()).map_while(Result::ok) {
-                            self.ledger.record_sent(exchange, (&name, index), &batch.header, Some(&batch));
+                            self.ledger.arrived(exchange, (name.clone(), index), &batch.header);
                             self.behaviors.record_produced(at, pid, (&name, index), &batch);
                         }
                         pending.produced.push((name.clone(), index, records));
@@ -332,6 +333,8 @@ impl Activity {
             ResponseKind::Metadata(metadata) => self.metadata(observed, metadata),
             ResponseKind::Produce(produce) => {
                 self.client_history.record_throttle(at, client, produce.throttle_time_ms);
+                let (acks, request) = (pending.acks, (observed.open.id, pending.correlation_id));
+                let exchange = ProduceExchange { at, pid: client, node: observed.node(), acks, request };
                 for topic in produce.responses {
                     let name = self.topic_names.get(topic.topic_id.as_bytes()).cloned();
                     let name = if topic.name.0.is_empty() { name.unwrap_or_default() } else { topic.name.to_string() };
@@ -341,8 +344,6 @@ impl Activity {
                         self.log_produce_error((at, client), observed.node(), &name, partition.error_code);
                         self.record_produce_result((at, client), &name, partition.error_code);
                         if partition.error_code == 0 {
-                            let exchange =
-                                ProduceExchange { at, pid: client, node: observed.node(), acks: pending.acks };
                             self.acknowledge(exchange, &pending, (&name, partition.index), partition.base_offset);
                         }
                     }
@@ -479,20 +480,15 @@ impl Activity {
         topic_partition: (&str, i32),
         base_offset: i64,
     ) {
-        let ProduceExchange { at, pid, .. } = exchange;
-        let mut base_offset = base_offset;
-        for batch in pending.batches(topic_partition) {
-            self.record_history.record_produced((at, pid), topic_partition, base_offset, &batch);
-            self.ledger.acknowledged(exchange, topic_partition, base_offset, &batch.header);
-            let records = batch.header.records_count.max(0) as u32;
-            self.acknowledged_records += u64::from(records);
-            *self.records_by_client.entry(pid).or_default() += u64::from(records);
-            let (acks, crc, asked_at) = (pending.acks, batch.header.crc, pending.at);
-            let (bytes, codec) = (batch.header.size_in_bytes(), batch.header.compression().name());
-            let acknowledged = Acknowledged { asked_at, at, pid, base_offset, records, crc, acks, bytes, codec };
-            self.acknowledged.push(topic_partition, acknowledged);
-            base_offset += i64::from(batch.header.last_offset_delta) + 1;
-        }
+        // A broker accepts only one batch per partition.
+        let Some(batch) = pending.batches(topic_partition).next() else { return };
+        self.record_history.record_produced((exchange.at, exchange.pid), topic_partition, base_offset, &batch);
+        self.ledger.acknowledge(
+            exchange,
+            (topic_partition.0.to_owned(), topic_partition.1),
+            base_offset,
+            &batch.header,
+        );
     }
 
     /// Records the batches of a fetch response. `aborted_txns` are the aborted transactions that the response lists, as first
@@ -519,13 +515,10 @@ impl Activity {
                 continue;
             }
             let Ok(records) = batch.records(&mut Limits::default()) else { continue };
-            for record in records.iter().filter(|r| r.offset >= fetch_offset) {
-                self.delivery_count += 1;
-                self.ledger.count_delivered(1);
-                *self.records_by_client.entry(pid).or_default() += 1;
-                if self.delivered.insert(pid, &topic_partition, record.offset) {
-                    self.record_history.record_delivered((at, pid), &topic_partition, &batch, record);
-                }
+            let records = &records[records.partition_point(|record| record.offset < fetch_offset)..];
+            let new = self.ledger.fetch(pid, &topic_partition, fetch_offset..next, records.len() as u64);
+            for record in records.iter().filter(|record| new.contains(record.offset)) {
+                self.record_history.record_delivered((at, pid), &topic_partition, &batch, record);
             }
         }
         self.positions.entry(pid).or_default().insert(topic_partition, next);

@@ -21,7 +21,6 @@ mod outside;
 mod partitions;
 mod producers;
 mod record_history;
-mod records;
 mod rejections;
 mod routes;
 mod samples;
@@ -65,52 +64,12 @@ use producers::ProducerHistories;
 pub use record_history::{
     Deletion, ObservedRecord, RecordHistory, SegmentDeletion, SegmentDeletionReason, TimestampLookup,
 };
-use records::{AcknowledgedBatches, DeliveredRecords};
 use rejections::Rejections;
 pub use samples::{Sampled, Samples};
 pub(crate) use secured::{OpenConnection, has_secured_broker};
 pub use share_groups::{AcknowledgeType, AcknowledgedRecord, AcquiredRecord, LastDelivery, ShareHistory};
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    sync::Arc,
-};
+use std::{collections::BTreeMap, sync::Arc};
 use truncated::TruncatedTails;
-
-/// A batch that was acknowledged to its producer.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Acknowledged {
-    /// When the broker received the `Produce` request.
-    pub asked_at: Time,
-    /// When the producer received the acknowledgement.
-    pub at: Time,
-    /// The producer.
-    pub pid: Pid,
-    /// The offset of its first record, according to the response.
-    pub base_offset: i64,
-    /// The number of records.
-    pub records: u32,
-    /// The batch's CRC. The broker does not change it, so it identifies the batch in a log.
-    pub crc: u32,
-    /// The request's `acks`: 1, or -1 for all.
-    pub acks: i16,
-    /// Its size on the wire and on disk, in bytes.
-    pub bytes: u64,
-    /// The codec its records are compressed with, as `compression.type` names it.
-    pub codec: &'static str,
-}
-
-/// A record that was delivered to a consumer.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct ReadRecord {
-    /// The consumer.
-    pub pid: Pid,
-    /// The topic.
-    pub topic: String,
-    /// The partition.
-    pub partition: i32,
-    /// Its offset.
-    pub offset: i64,
-}
 
 /// A program that was started on the laptop.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -166,7 +125,7 @@ pub(crate) struct RequestsSeen {
     pub(crate) has_fetched: bool,
 }
 
-/// The maximum number of delivered records, of commands and of truncations to store.
+/// The maximum number of commands and of truncations to store.
 const MAX_HISTORY_ENTRIES: usize = 20_000;
 
 /// The observed history of a lab.
@@ -177,13 +136,6 @@ pub struct Activity {
     topic_names: OrderedMap<[u8; 16], String>,
     /// The brokers whose registration the controller has removed, and that have not registered again.
     pub(crate) unregistered: Vec<i32>,
-    acknowledged: AcknowledgedBatches,
-    acknowledged_records: u64,
-    delivered: DeliveredRecords,
-    /// How many records the brokers have delivered, repeats included.
-    delivery_count: u64,
-    /// How many records each process has had acknowledged or delivered.
-    records_by_client: OrderedMap<Pid, u64>,
     positions: OrderedMap<Pid, OrderedMap<(String, i32), i64>>,
     requests_seen: OrderedMap<Pid, RequestsSeen>,
     groups: OrderedMap<Pid, String>,
@@ -218,24 +170,9 @@ pub struct Activity {
 }
 
 impl Activity {
-    /// The batches acknowledged to producers, by topic and partition, in acknowledgement order.
-    pub fn acknowledged(&self) -> &BTreeMap<(String, i32), Vec<Acknowledged>> {
-        self.acknowledged.by_partition()
-    }
-
-    /// The number of acknowledged records.
-    pub fn acknowledged_records(&self) -> u64 {
-        self.acknowledged_records
-    }
-
-    /// The records delivered to consumers, once per consumer.
-    pub fn reads(&self) -> &BTreeSet<ReadRecord> {
-        self.delivered.all()
-    }
-
-    /// The number of records delivered to consumers.
-    pub fn read_records(&self) -> u64 {
-        self.delivery_count
+    /// The records delivered to consumers, once per consumer, in order.
+    pub fn reads(&self) -> &BoundedLog<ObservedRecord> {
+        self.record_history.delivered()
     }
 
     /// Programs started on the laptop.
@@ -326,9 +263,9 @@ impl Activity {
         &self.frames_in_flight
     }
 
-    /// The number of records that a process has consumed, or has produced and had acknowledged.
+    /// The number of records that a process has consumed, or has produced successfully.
     pub fn records_of(&self, pid: Pid) -> u64 {
-        self.records_by_client.get(&pid).copied().unwrap_or(0)
+        self.ledger.produced_by(pid) + self.ledger.fetched_by(pid)
     }
 
     /// A consumer's position in each partition that it has read from.
@@ -447,15 +384,23 @@ impl Activity {
         self.events.observe(world, cluster, event);
         let lines =
             if self.outside.is_some() { outside::observe(self, world, cluster, event) } else { self.events.take() };
-        lines.iter().for_each(|line| self.ledger.handle_event(line));
-        self.ledger.scan(world, cluster, self.partitions.steps());
-        self.ledger.settle(world, |pid| {
+        lines.iter().for_each(|line| self.ledger.handle_event(world, cluster, line));
+        lines
+    }
+
+    /// Lets the ledger compare its facts with the world, once it has all events up to now.
+    pub(crate) fn settle(&mut self, world: &World, cluster: &Cluster) {
+        self.ledger.explain(self.partitions.steps());
+        self.ledger.settle(world, cluster, |pid| {
             // A connection that both ends close at once is not traced as closed.
             let own =
                 self.connections.iter().filter(|(id, observed)| observed.client == pid && world.has_connection(**id));
             own.filter_map(|(_, observed)| observed.produce_in_transit()).min()
         });
-        lines
+    }
+
+    pub(crate) fn observe_append(&mut self, fact: &ottla_broker::AppendedBatch) {
+        self.ledger.appended(fact);
     }
 
     /// Counts the records of a client's fact. A framework's consumers without a group only restore its state.

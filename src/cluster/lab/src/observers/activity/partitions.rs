@@ -98,7 +98,7 @@ impl Partitions {
         let fenced: Vec<i32> = image.brokers().values().filter(|b| b.fenced).map(|b| b.id).collect();
         for topic in self.changed_topics(image) {
             let last = Arc::make_mut(&mut self.last).insert(*topic.id.as_bytes(), topic.clone());
-            if topic.name.starts_with("__") {
+            if ottla_broker::is_internal_topic(&topic.name) {
                 continue;
             }
             for (partition, state) in &topic.partitions {

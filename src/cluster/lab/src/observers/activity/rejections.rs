@@ -100,12 +100,8 @@ impl Activity {
         match ErrorCode::from_code(code) {
             ErrorCode::None => self.rejections.record_success(caller.1),
             error if is_rejection(error) => {
-                let has_produced = |(_, batches): &(&(String, i32), &Vec<super::Acknowledged>)| {
-                    batches.iter().any(|batch| batch.pid == caller.1)
-                };
-                let topics: Vec<String> =
-                    self.acknowledged().iter().filter(has_produced).map(|((topic, _), _)| topic.clone()).collect();
-                self.rejections.record_error(caller, error, topics.into_iter());
+                let topics = BTreeSet::from_iter(self.ledger.acknowledged_to(caller.1).map(|(topic, _)| topic));
+                self.rejections.record_error(caller, error, topics.into_iter().map(str::to_owned));
             }
             _ => {}
         }

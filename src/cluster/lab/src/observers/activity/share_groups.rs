@@ -214,9 +214,7 @@ impl Activity {
             for p in topic.partitions {
                 for acquired in p.acquired_records {
                     let count = u64::try_from(acquired.last_offset - acquired.first_offset + 1).unwrap_or(0);
-                    self.delivery_count += count;
-                    self.ledger.count_delivered(count);
-                    *self.records_by_client.entry(pid).or_default() += count;
+                    self.ledger.count_fetched(pid, count);
                     for offset in (acquired.first_offset..=acquired.last_offset).take(MAX_RECORDS) {
                         let (group, topic, partition) = (group.clone(), name.clone(), p.partition_index);
                         let deliveries = acquired.delivery_count;

@@ -1,25 +1,29 @@
-//! Feeds the topics' flows with the clients' facts and the leaders' logs, and reads their counts.
+//! Feeds the topics' flows with the clients' facts, follows the deletion of topics, and reads the counts.
 
 use super::{
-    EntryDetails, Ledger, PartitionKey, Ranges,
-    flow::{CommitStage, Flow, Gone, samples_of},
-    partition::SentBatch,
+    EntryDetails, Ledger, PartitionKey,
+    batches::{SendState, SentBatch},
+    flow::{CommitStage, Flow, Gone},
+    partition::Counts,
 };
-use crate::machines::{
-    Cluster,
-    metadata::{leader_marks, metadata_of},
+use crate::{
+    machines::{
+        Cluster,
+        metadata::{leader_marks, metadata_of},
+    },
+    observers::delivery::Delivery,
 };
-use ottla_broker::ReplicaMarks;
-use ottla_client::flow::FlowFact;
-use ottla_collections::OrderedMap;
+use ottla_client::{
+    TopicPartition,
+    flow::{FlowFact, RequestRef},
+};
+use ottla_records::BatchHeader;
 use ottla_view::{CountRow, Reader};
 use ottla_world::{Pid, Time, World};
 use std::sync::Arc;
 
-/// How often open transactions and unconfirmed batches are looked at.
+/// How often unconfirmed batches and deleted topics are looked at.
 const SETTLE_MS: u64 = 200;
-/// How many of a partition's latest batches can still be in flight.
-const MAX_IN_FLIGHT: usize = 64;
 
 impl Ledger {
     pub(crate) fn flow(&self, topic: &str) -> Option<&Flow> {
@@ -35,20 +39,24 @@ impl Ledger {
 
     pub(crate) fn observe_flow(&mut self, world: &World, cluster: &Cluster, (at, pid): (Time, Pid), fact: &FlowFact) {
         let topic = match fact {
-            FlowFact::Queued { topic, .. } => topic,
-            FlowFact::Failed { topic, batch, .. } => {
-                batch.iter().for_each(|(partition, crc)| self.note_failure((topic.clone(), *partition), *crc));
-                topic
-            }
-            FlowFact::Delivered { partition, .. } | FlowFact::Positioned { partition, .. } => &partition.topic,
-            FlowFact::Read { partition, offsets, .. } => {
-                // A broker can append a batch long after its request arrived, and a consumer can get it before its producer does.
-                let stored = self.flow(&partition.topic).and_then(|flow| flow.partitions.get(&partition.partition));
-                if stored.is_none_or(|stored| stored.end() < offsets.end) {
-                    self.scan_appended(world, cluster, &(partition.topic.clone(), partition.partition));
+            FlowFact::Dispatched { partition, dispatch, batch } => {
+                if let Ok(header) = BatchHeader::parse(batch) {
+                    let key = (partition.topic.clone(), partition.partition);
+                    self.partition_mut(key).dispatched(pid, *dispatch, &header, Some(batch));
                 }
+                return;
+            }
+            FlowFact::Delivered { partition, request, count, .. } => {
+                *self.produced.entry(pid).or_default() += count;
+                self.complete(at, (partition.topic.clone(), partition.partition), *request, SendState::Delivered);
                 &partition.topic
             }
+            FlowFact::Failed { topic, batch: Some((partition, request)), .. } => {
+                self.complete(at, (topic.clone(), *partition), *request, SendState::Failed);
+                topic
+            }
+            FlowFact::Queued { topic, .. } | FlowFact::Failed { topic, .. } => topic,
+            FlowFact::Positioned { partition, .. } | FlowFact::Read { partition, .. } => &partition.topic,
         };
         let flow = self.flow_mut(topic);
         flow.observe(at, pid, fact);
@@ -60,16 +68,25 @@ impl Ledger {
         }
     }
 
-    /// Notes that a producer has given up on a batch, which a broker may have stored or may yet store.
-    fn note_failure(&mut self, key: PartitionKey, crc: u32) {
-        let Some(ledger) = self.partitions.get_mut(&key).map(Arc::make_mut) else { return };
-        let Some(sent) = ledger.sent_mut(crc) else {
-            ledger.failed_unseen.truncate(MAX_IN_FLIGHT);
-            return ledger.failed_unseen.push_front(crc);
-        };
-        sent.has_failed = true;
-        let offsets = sent.log_offsets.first().map(|base| *base..base.saturating_add_unsigned(sent.records));
-        offsets.into_iter().for_each(|offsets| self.flow_mut(&key.0).stored(key.1).refused.insert(offsets));
+    /// Records what a producer has told its application about the batch of a request.
+    fn complete(&mut self, at: Time, key: PartitionKey, request: Option<RequestRef>, state: SendState) {
+        let (Some(ledger), Some(flow)) = (self.partitions.get_mut(&key), self.flows.get_mut(&key.0)) else { return };
+        let (ledger, flow) = (Arc::make_mut(ledger), Arc::make_mut(flow));
+        let Some((number, sent)) = request.and_then(|request| ledger.sent_in(request)) else { return };
+        sent.state = state;
+        flow.completed(key.1, sent);
+        if state != SendState::Delivered || sent.is_placed || sent.acks == 0 {
+            return;
+        }
+        // The acknowledgement came from a broker that is no longer the leader.
+        sent.is_placed = true;
+        let sent = sent.clone();
+        let place = ledger.appends.iter().rev().find(|(_, append)| append.sent == Some(number));
+        if let Some(((place, _), election)) = place.zip(self.elections.get(&key)) {
+            let leader = Some((election.node, election.epoch));
+            let details = EntryDetails { leader, is_stale: true, outcome_at: at, ..sent.details() };
+            flow.stored(key.1).lose(Gone::of_batch(&sent, key.1, place, details), false);
+        }
     }
 
     pub(crate) fn commit(
@@ -86,87 +103,96 @@ impl Ledger {
     }
 
     pub(crate) fn exited(&mut self, at: Time, pid: Pid) {
+        self.fetches.retain(|(other, _), _| *other != pid);
         for flow in self.flows.values_mut().filter(|flow| flow.has_consumer(pid)) {
             Arc::make_mut(flow).consumer_exited(at, pid);
         }
     }
 
-    /// Looks for transaction markers, and for records that can no longer arrive. `in_transit` gives the time at which a process
-    /// sent its oldest `Produce` request that is still on its way.
-    pub(crate) fn settle(&mut self, world: &World, in_transit: impl Fn(Pid) -> Option<Time>) {
+    /// Looks for committed deletions, and for records that can no longer arrive. `in_transit` gives the time at which a
+    /// process sent its oldest `Produce` request that is still on its way.
+    pub(crate) fn settle(&mut self, world: &World, cluster: &Cluster, in_transit: impl Fn(Pid) -> Option<Time>) {
         let now = world.now();
         if now < self.next_settle_at {
             return;
         }
         self.next_settle_at = now.plus_millis(SETTLE_MS);
+        for topic in self.pending_deletions.clone() {
+            if metadata_of(world, cluster).is_some_and(|image| image.topic(&topic).is_none()) {
+                self.topic_deleted(now, &topic);
+            }
+        }
         for topic in Vec::from_iter(self.flows.keys().cloned()) {
-            let flow = &self.flows[&topic];
-            self.appended_to.extend(flow.with_open_transactions().map(|partition| (topic.clone(), partition)));
-            for pid in Vec::from_iter(flow.sends.senders.keys().copied()) {
+            for pid in Vec::from_iter(self.flows[&topic].sends.senders.keys().copied()) {
                 let oldest = in_transit(pid);
-                let exited = (oldest.is_none() && !world.is_alive(pid)).then(|| self.stored_but_buffered(&topic, pid));
-                // The latest event may be an arrival whose batch has not been looked for yet.
-                let until = Time::from_millis(oldest.unwrap_or(now).as_millis().saturating_sub(SETTLE_MS));
-                self.flow_mut(&topic).settle(now, pid, if exited.is_some() { Time::MAX } else { until }, exited);
+                if oldest.is_none() && !world.is_alive(pid) {
+                    self.abandon(now, &topic, pid);
+                } else {
+                    let until = Time::from_millis(oldest.unwrap_or(now).as_millis().saturating_sub(SETTLE_MS));
+                    self.flow_mut(&topic).sends.give_up(pid, until);
+                }
+            }
+            if self.flows[&topic].has_held_records() {
+                self.flow_mut(&topic).release_held(|pid, partition, offset| {
+                    let (clients, partition) =
+                        (ottla_shell::all_clients_of(world, pid), TopicPartition::new(&topic, partition));
+                    clients.iter().filter_map(|it| it.consumer).any(|consumer| consumer.has_fetched(&partition, offset))
+                });
             }
         }
     }
 
-    /// The number of a producer's records that a log has, although their sends have not completed.
-    fn stored_but_buffered(&self, topic: &str, pid: Pid) -> u64 {
-        let latest = self.partitions_of(topic).flat_map(|ledger| ledger.sent.values().rev().take(MAX_IN_FLIGHT));
-        let is_open = |sent: &&Arc<SentBatch>| sent.pid == pid && !sent.acknowledged && !sent.has_failed;
-        latest.filter(is_open).filter(|sent| !sent.log_offsets.is_empty()).map(|sent| sent.records).sum()
+    /// Gives up on what the producers of an ended process had not completed.
+    fn abandon(&mut self, now: Time, topic: &str, pid: Pid) {
+        for (_, ledger) in self.partitions.iter_mut().filter(|((name, _), _)| name == topic) {
+            Arc::make_mut(ledger).sent.update_range(0..=u64::MAX, |_, sent| {
+                let is_open = sent.pid == pid && sent.state == SendState::Open;
+                is_open.then(|| Arc::new(SentBatch { state: SendState::Abandoned, ..SentBatch::clone(sent) }))
+            });
+        }
+        self.flow_mut(topic).sends.abandon(now, pid);
+    }
+
+    /// Sets a deleted topic's logs aside. Its records stay in the counts, and its batches in their producers.
+    fn topic_deleted(&mut self, now: Time, topic: &str) {
+        self.pending_deletions.remove(topic);
+        self.elections.retain(|(name, _), _| name != topic);
+        let mut flow = self.flows.get_mut(topic).map(Arc::make_mut);
+        for ((_, partition), ledger) in self.partitions.iter_mut().filter(|((name, _), _)| name == topic) {
+            let ledger = Arc::make_mut(ledger);
+            if let Some(flow) = &mut flow {
+                flow.withdraw_batches(*partition, ledger);
+            }
+            ledger.truncate(0);
+            ledger.close();
+        }
+        if let Some(flow) = flow {
+            let fetched_to = |pid, partition| self.fetches.get(&(pid, (topic.to_owned(), partition))).map(|it| it.next);
+            flow.delete(now, fetched_to);
+        }
+        self.fetches.retain(|(_, (name, _)), _| name != topic);
+    }
+
+    /// Starts the totals of a topic, which are unrelated to those of an earlier one with its name.
+    pub(super) fn topic_created(&mut self, now: Time, topic: &str) {
+        if self.pending_deletions.contains(topic) || self.partitions_of(topic).any(|it| !it.epochs.is_empty()) {
+            self.topic_deleted(now, topic);
+        }
+        self.elections.retain(|(name, _), _| name != topic);
+        for (_, ledger) in self.partitions.iter_mut().filter(|((name, _), _)| name == topic) {
+            let ledger = Arc::make_mut(ledger);
+            ledger.close();
+            (ledger.counts, ledger.entries) = (Counts::default(), Default::default());
+        }
+        if let Some(flow) = self.flows.get_mut(topic) {
+            Arc::make_mut(flow).recreated(now);
+        }
     }
 
     /// The producers with records that no log has, and how many each has.
     pub(crate) fn in_producers(&self, topic: &str) -> impl Iterator<Item = (Pid, u64)> {
-        let senders =
-            self.flow(topic).into_iter().flat_map(|flow| &flow.sends.senders).filter(|(_, it)| it.buffered > 0);
-        senders.map(|(pid, sender)| (*pid, sender.buffered.saturating_sub(self.stored_but_buffered(topic, *pid))))
-    }
-
-    /// Drops what a new leader's log lacks from a partition's flow. Returns the offset from which the logs differ.
-    pub(super) fn follow_leader(
-        &mut self,
-        world: &World,
-        key: &PartitionKey,
-        (leader, marks): (i32, &ReplicaMarks<'_>),
-    ) -> i64 {
-        let (Some(ledger), Some(flow)) = (self.partitions.get(key), self.flows.get_mut(&key.0)) else {
-            return i64::MAX;
-        };
-        let stored = Arc::make_mut(flow).stored(key.1);
-        let mut end = stored.end();
-        for (epoch, offsets) in stored.epochs.iter().rev() {
-            let theirs = marks.log.end_offset_for_epoch(*epoch);
-            // Retention removes old epochs from a log.
-            if theirs.epoch == *epoch || offsets.end <= marks.log.log_start_offset() {
-                end = if theirs.epoch == *epoch { end.min(theirs.end_offset) } else { end };
-                break;
-            }
-            end = offsets.start;
-        }
-        let leader = Some((leader, marks.leader_epoch));
-        for (epoch, offsets) in stored.epochs.clone() {
-            let mut rest = stored.records.within(end.max(offsets.start)..offsets.end).without(&stored.aborted);
-            let gone =
-                |offsets, details, samples| Gone { offsets, epoch, details, samples, processed: OrderedMap::new() };
-            for sent in ledger.sent.values() {
-                let Some(&base) = sent.log_offsets.first() else { continue };
-                let offsets = rest.remove(base..base.saturating_add_unsigned(sent.records));
-                // Without an acknowledgement, a running producer sends the batch again or refuses it.
-                if !offsets.is_empty() && (sent.acknowledged || !(sent.has_failed || world.is_alive(sent.pid))) {
-                    let samples = sent.contents.iter().flat_map(|batch| samples_of(batch, Some((key.1, base))));
-                    stored.lose(gone(offsets, EntryDetails { leader, ..sent.details() }, samples.collect()), true);
-                }
-            }
-            if !rest.is_empty() {
-                stored.lose(gone(rest, EntryDetails { leader, ..EntryDetails::default() }, Vec::new()), true);
-            }
-        }
-        stored.truncate(end);
-        end
+        let senders = self.flow(topic).into_iter().flat_map(|flow| &flow.sends.senders);
+        senders.map(|(pid, sender)| (*pid, sender.unstored())).filter(|(_, records)| *records > 0)
     }
 
     /// The counts of a topic for a reader.
@@ -177,10 +203,9 @@ impl Ledger {
         topic: &str,
         reader: Option<&Reader>,
     ) -> Option<CountRow> {
-        let in_producers = self.in_producers(topic).map(|(_, records)| records).sum();
         let start =
             |partition| leader_marks(world, cluster, topic, partition).map_or(0, |it| it.log.log_start_offset());
-        Some(CountRow { topic: topic.to_owned(), ..self.flow(topic)?.row(world.now(), reader, in_producers, start) })
+        Some(CountRow { topic: topic.to_owned(), ..self.flow(topic)?.row(world.now(), reader, start) })
     }
 
     /// The topics that clients have sent to, each with its readers.
@@ -188,13 +213,14 @@ impl Ledger {
         self.flows.iter().map(|(topic, flow)| (topic.as_str(), &**flow))
     }
 
-    /// How often a group has processed a record: never, once, or 2 for more often.
-    pub fn times_processed(&self, group: &str, (topic, partition): (&str, i32), offset: i64) -> u8 {
+    /// Whether a group has processed a record never, once or more often.
+    pub fn delivery(&self, group: &str, (topic, partition): (&str, i32), offset: i64) -> Delivery {
         let stored = self.flow(topic).and_then(|flow| flow.partitions.get(&partition));
-        let has = |offsets: &Ranges| !offsets.within(offset..offset + 1).is_empty();
-        match stored.filter(|it| has(&it.records)).and_then(|it| it.readers.get(&Reader::Group(group.to_owned()))) {
-            Some(progress) if !has(&progress.outstanding) => 1 + u8::from(has(&progress.repeated)),
-            _ => 0,
+        let stored = stored.filter(|stored| stored.records.contains(offset));
+        match stored.and_then(|stored| stored.readers.get(&Reader::Group(group.to_owned()))) {
+            Some(progress) if progress.repeated.contains(offset) => Delivery::Repeated,
+            Some(progress) if !progress.outstanding.contains(offset) => Delivery::Complete,
+            _ => Delivery::Missing,
         }
     }
 }

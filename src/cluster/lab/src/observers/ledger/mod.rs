@@ -1,6 +1,6 @@
 //! The delivery ledger, which compares the acknowledgements that producers received with what the logs contain.
-//! Acknowledgements are taken from the wire. A batch is identified in the leader's log by its checksum and leader
-//! epoch.
+//! A producer reports each attempt to send a batch, and a leader reports where it has appended that request's batch.
+//! Acknowledgements and fetched records are taken from the wire.
 //!
 //! Each of these terms applies per partition:
 //! - **acknowledged**: the producer received a successful response with `acks=1` or `acks=all`. Records sent with
@@ -11,38 +11,48 @@
 //! - **lost**: acknowledged, but a later leader's log ends before the record or has a different one at its offset.
 //!   Records below the log start offset were deleted on purpose and are not lost. A record stops being lost if a leader
 //!   has it again.
-//! - **duplicated**: a retried batch is in the log more often than the producer intended.
+//! - **duplicated**: a retried batch is in the log more than once.
 //! - **out of order**: a batch is in the log after one that the same producer sent later.
 //!
 //! Its [`flow`] follows the records on to each consumer group.
 //!
-//! The ledger does little work per `Produce` request. It reads a leader's log incrementally, and rereads the newest
-//! part after an election. It stores each partition's newest batches individually and only counts older ones.
+//! The ledger does little work per `Produce` request, and reads no log. It stores each partition's newest batches
+//! individually and only counts older ones.
 
+mod batches;
 mod counting;
 mod entry;
 pub(crate) mod flow;
+mod log;
 mod partition;
-mod ranges;
 mod rows;
-mod scan;
 
 use crate::{
     machines::Cluster,
     messages::msg,
-    observers::activity::{PartitionKey, PartitionStep},
+    observers::{
+        activity::{PartitionKey, PartitionStep},
+        ranges::Ranges,
+    },
 };
+pub use batches::Acknowledged;
+use batches::{SendState, record_count, sequence_of};
 pub(crate) use entry::{EntryDetails, is_unclean};
+use ottla_broker::ReplicaMarks;
+use ottla_client::flow::{Dispatch, RequestRef};
 use ottla_collections::OrderedMap;
-use ottla_records::{Batch, BatchHeader};
+use ottla_records::BatchHeader;
 use ottla_view::{Change, EventKind, EventLine, LedgerEntryKind, live::FIRST_OUTSIDE_PID};
 use ottla_world::{Pid, Time, World};
-use partition::PartitionLedger;
-pub(crate) use ranges::Ranges;
-pub(crate) use scan::each_batch;
-use std::collections::BTreeSet;
-use std::{collections::VecDeque, sync::Arc};
+use partition::{MAX_BATCHES, PartitionLedger};
+use std::{
+    collections::{BTreeSet, VecDeque},
+    ops::Range,
+    sync::Arc,
+};
 
+/// The number of acknowledged batches that all partitions share, for the lessons. Each has at least [`MAX_BATCHES`].
+const MAX_ACKNOWLEDGED: usize = 100_000;
 /// The number of recent event log lines stored to explain later losses.
 const MAX_RECENT_EVENTS: usize = 128;
 
@@ -51,22 +61,31 @@ const MAX_RECENT_EVENTS: usize = 128;
 pub struct Ledger {
     /// Shared with checkpoints, copy-on-write.
     partitions: OrderedMap<PartitionKey, Arc<PartitionLedger>>,
-    delivered_records: u64,
+    /// The number of records that each process has produced successfully.
+    produced: OrderedMap<Pid, u64>,
+    /// The number of records that each process has fetched, repeats included.
+    fetched: OrderedMap<Pid, u64>,
+    /// What each running consumer has fetched of a partition.
+    fetches: OrderedMap<(Pid, PartitionKey), Fetches>,
     /// By topic. Shared with checkpoints, copy-on-write.
     flows: OrderedMap<String, Arc<flow::Flow>>,
     next_settle_at: Time,
     /// Each partition's latest election.
     elections: OrderedMap<PartitionKey, Arc<Election>>,
-    /// The base offsets and checksums of batches that a broker acknowledged after another had become their leader.
-    late_acknowledgements: Vec<(PartitionKey, i64, u32)>,
-    /// Partitions whose leader's log may have grown since the last scan.
-    appended_to: BTreeSet<PartitionKey>,
-    /// Partitions whose new leader's log has yet to be compared with the acknowledgements.
-    pending_elections: Vec<(PartitionKey, Election)>,
+    /// The topics whose deletion the controller has decided, and may not have committed yet.
+    pending_deletions: BTreeSet<String>,
     /// The most recent controller decisions and faults in the event log.
     lines: Arc<VecDeque<EventLine>>,
     /// Partitions with a loss whose cause is not known yet.
     unexplained: BTreeSet<PartitionKey>,
+}
+
+/// What a consumer has fetched of a partition.
+#[derive(Clone, Debug, Default)]
+struct Fetches {
+    offsets: Ranges,
+    /// The offset after the latest record.
+    next: i64,
 }
 
 /// A batch that was first sent to one broker and acknowledged by another.
@@ -103,6 +122,7 @@ pub(crate) struct ProduceExchange {
     pub(crate) node: Option<i32>,
     /// The request's `acks`.
     pub(crate) acks: i16,
+    pub(crate) request: RequestRef,
 }
 
 impl Ledger {
@@ -125,29 +145,60 @@ impl Ledger {
     /// The number of a topic's lost records that were acknowledged with this `acks`. Only individually stored batches
     /// are counted.
     pub fn lost_with_acks(&self, topic: &str, acks: i16) -> u64 {
-        let acked_batches = self.partitions_of(topic).flat_map(|ledger| ledger.acked_batches.values());
-        acked_batches.filter(|batch| batch.lost && batch.acks == acks).map(|batch| batch.records).sum()
+        let batches = self.partitions_of(topic).flat_map(PartitionLedger::current);
+        batches.filter(|batch| batch.is_lost && batch.acks == acks).map(|batch| batch.records).sum()
     }
 
     /// The number of a topic's batches that were retried before their acknowledgement and did not cause a duplicate.
     pub fn retries_without_duplicates(&self, topic: &str) -> u64 {
         let sent = self.partitions_of(topic).flat_map(|ledger| ledger.sent.values());
-        sent.filter(|sent| sent.was_retried && (1..=sent.intended_count as usize).contains(&sent.log_offsets.len()))
-            .count() as u64
+        sent.filter(|sent| sent.arrivals().count() > 1 && sent.log_offsets.len() == 1).count() as u64
     }
 
     /// A topic's batches that were first sent to one broker, were acknowledged by another, and are not lost.
     pub fn failover_batches(&self, topic: &str) -> impl Iterator<Item = FailoverBatch> {
-        let acked_batches = self.partitions_of(topic).flat_map(|ledger| ledger.acked_batches.values());
-        acked_batches.filter(|batch| !batch.lost && batch.first_node != batch.node).filter_map(|batch| {
-            Some(FailoverBatch {
-                records: batch.records,
-                acks: batch.acks,
-                first_asked: batch.first_node?,
-                asked_at: batch.sent_at(),
-                told_at: batch.acked_at,
-            })
+        let batches = self.partitions_of(topic).flat_map(PartitionLedger::current);
+        batches.filter(|batch| !batch.is_lost && batch.first_arrival.1 != batch.node).filter_map(|batch| {
+            let (asked_at, first_asked) = (batch.first_arrival.0, batch.first_arrival.1?);
+            Some(FailoverBatch { records: batch.records, acks: batch.acks, first_asked, asked_at, told_at: batch.at })
         })
+    }
+
+    /// The acknowledged batches of a topic and of deleted ones with its name, by partition and then by time.
+    pub fn acknowledged<'a>(&'a self, topic: &str) -> impl DoubleEndedIterator<Item = &'a Acknowledged> {
+        self.partitions_of(topic).flat_map(|ledger| ledger.acknowledged.values())
+    }
+
+    /// Like [`Ledger::acknowledged`], for one partition.
+    pub fn acknowledged_in(
+        &self,
+        topic: &str,
+        partition: i32,
+    ) -> impl DoubleEndedIterator<Item = &Acknowledged> + use<'_> {
+        self.partitions.get(&(topic.to_owned(), partition)).into_iter().flat_map(|ledger| ledger.acknowledged.values())
+    }
+
+    /// The batches that were acknowledged to a process, each with its topic.
+    pub fn acknowledged_to(&self, pid: Pid) -> impl DoubleEndedIterator<Item = (&str, &Acknowledged)> {
+        self.partitions.iter().flat_map(move |((topic, _), ledger)| {
+            ledger.acknowledged.values().filter(move |batch| batch.pid == pid).map(|batch| (topic.as_str(), batch))
+        })
+    }
+
+    /// The topics with an acknowledged batch.
+    pub fn acknowledged_topics(&self) -> BTreeSet<&str> {
+        let partitions = self.partitions.iter().filter(|(_, ledger)| ledger.acknowledged.len() > 0);
+        partitions.map(|((topic, _), _)| topic.as_str()).collect()
+    }
+
+    /// The number of records for which a process's producers have reported a success.
+    pub fn produced_by(&self, pid: Pid) -> u64 {
+        self.produced.get(&pid).copied().unwrap_or(0)
+    }
+
+    /// The number of records that a process has fetched, repeats included.
+    pub fn fetched_by(&self, pid: Pid) -> u64 {
+        self.fetched.get(&pid).copied().unwrap_or(0)
     }
 
     /// The details of the newest entry of this kind that starts at `first_offset`.
@@ -161,7 +212,7 @@ impl Ledger {
         entries.find(|entry| entry.kind.row() == kind && entry.first_offset == first_offset).map(|entry| entry.details)
     }
 
-    /// Returns a function that gives a batch's producer, if known, and whether the batch was acknowledged at its
+    /// Returns a function that gives a stored batch's producer, if known, and whether the batch was acknowledged at its
     /// offset.
     pub(crate) fn producers_of(
         &self,
@@ -172,99 +223,115 @@ impl Ledger {
         move |header| ledger.map(|ledger| ledger.producer_of(header)).unwrap_or_default()
     }
 
-    fn partitions_of(&self, topic: &str) -> impl Iterator<Item = &PartitionLedger> {
+    fn partitions_of<'a>(&'a self, topic: &str) -> impl DoubleEndedIterator<Item = &'a PartitionLedger> {
         self.partitions.iter().filter(move |((name, _), _)| name == topic).map(|(_, ledger)| &**ledger)
     }
 
-    /// Records that a batch reached a broker.
-    pub(crate) fn record_sent(
-        &mut self,
-        exchange: ProduceExchange,
-        topic_partition: (&str, i32),
-        header: &BatchHeader,
-        contents: Option<&Batch>,
-    ) {
-        let topic_partition = (topic_partition.0.to_owned(), topic_partition.1);
-        Arc::make_mut(self.partitions.entry(topic_partition.clone()).or_default())
-            .record_sent(exchange, header, contents);
-        self.appended_to.insert(topic_partition);
+    fn partition_mut(&mut self, key: PartitionKey) -> &mut PartitionLedger {
+        Arc::make_mut(self.partitions.entry(key).or_default())
     }
 
-    /// Records that the next batch with this checksum is a new batch and not a retry, although the last one has not
-    /// been acknowledged.
-    pub(crate) fn expect_identical(&mut self, topic_partition: &PartitionKey, crc: u32) {
-        if let Some(sent) =
-            self.partitions.get_mut(topic_partition).and_then(|ledger| Arc::make_mut(ledger).sent_mut(crc))
-        {
-            sent.acknowledged = true;
-        }
+    /// Records that a batch has reached a broker.
+    pub(crate) fn arrived(&mut self, exchange: ProduceExchange, key: PartitionKey, header: &BatchHeader) {
+        self.partition_mut(key).arrived(exchange, header);
+    }
+
+    /// Records that a real client's batch has reached a broker. Such a client reports nothing, so a batch that `may_be_retry`
+    /// is taken for one if the client still lacks the acknowledgement of an equal batch.
+    pub(crate) fn arrived_from_outside(
+        &mut self,
+        exchange: ProduceExchange,
+        key: PartitionKey,
+        header: &BatchHeader,
+        may_be_retry: bool,
+    ) {
+        let ProduceExchange { pid, request, acks, .. } = exchange;
+        let ledger = self.partition_mut(key);
+        let equal = ledger.with_checksum(header.crc).filter(|it| it.pid == pid && it.state == SendState::Open);
+        let retry_of = equal.filter(|_| may_be_retry).map(|sent| sent.attempts[0].request);
+        // Each real producer has a process ID of its own.
+        let dispatch = Dispatch { producer: ottla_world::ConnectionId(0), request, retry_of, acks };
+        ledger.dispatched(pid, dispatch, header, None);
+        ledger.arrived(exchange, header);
     }
 
     /// Records that a batch was acknowledged at `base_offset`.
-    pub(crate) fn acknowledged(
+    pub(crate) fn acknowledge(
         &mut self,
         exchange: ProduceExchange,
-        topic_partition: (&str, i32),
+        key: PartitionKey,
         base_offset: i64,
         header: &BatchHeader,
     ) {
-        let topic_partition = (topic_partition.0.to_owned(), topic_partition.1);
-        if self.elections.get(&topic_partition).is_some_and(|election| Some(election.node) != exchange.node) {
-            self.late_acknowledgements.push((topic_partition.clone(), base_offset, header.crc));
+        let is_outside = exchange.pid.0 >= FIRST_OUTSIDE_PID;
+        let share = if is_outside { 0 } else { MAX_ACKNOWLEDGED / self.partitions.len().max(1) };
+        let Some(ledger) = self.partitions.get_mut(&key).map(Arc::make_mut).filter(|_| base_offset >= 0) else {
+            return;
+        };
+        let lost = ledger.acknowledge(exchange, (key.1, base_offset), header);
+        if let Some((batch, election)) = lost.zip(self.elections.get(&key)) {
+            ledger.add_late_loss(&batch, election);
         }
-        Arc::make_mut(self.partitions.entry(topic_partition.clone()).or_default()).acknowledged(
-            exchange,
-            base_offset,
-            header,
-        );
-        self.appended_to.insert(topic_partition);
+        ledger.evict(share.max(MAX_BATCHES));
+        if is_outside && let Some((_, sent)) = ledger.sent_in(exchange.request) {
+            sent.state = SendState::Delivered;
+        }
     }
 
     /// Whether a different batch with the same producer ID and sequence was acknowledged at `base_offset`.
-    pub(crate) fn is_sequence_taken(
-        &self,
-        topic_partition: &PartitionKey,
-        base_offset: i64,
-        header: &BatchHeader,
-    ) -> bool {
-        self.partitions.get(topic_partition).is_some_and(|ledger| ledger.is_sequence_taken(base_offset, header))
+    pub(crate) fn is_sequence_taken(&self, key: &PartitionKey, base_offset: i64, header: &BatchHeader) -> bool {
+        let batches = self.partitions.get(key).into_iter().flat_map(|ledger| ledger.current());
+        let mut at_offset = batches.filter(|batch| batch.base_offset == base_offset && !batch.is_lost);
+        at_offset.any(|Acknowledged { identity: (sequence, crc), .. }| {
+            *sequence == sequence_of(header) && *crc != header.crc
+        })
     }
 
     /// Records that an idempotent producer's batch was acknowledged, but never stored.
     pub(crate) fn discarded(&mut self, topic_partition: &PartitionKey, header: &BatchHeader) {
         if let Some(ledger) = self.partitions.get_mut(topic_partition).map(Arc::make_mut) {
-            ledger.counts.acks_all += partition::record_count(header);
-            ledger.counts.lost += partition::record_count(header);
+            ledger.counts.acks_all += record_count(header);
+            ledger.counts.lost += record_count(header);
         }
     }
 
-    /// Counts records delivered to a consumer.
-    pub(crate) fn count_delivered(&mut self, records: u64) {
-        self.delivered_records += records;
+    /// Counts records that a process has fetched.
+    pub(crate) fn count_fetched(&mut self, pid: Pid, records: u64) {
+        *self.fetched.entry(pid).or_default() += records;
+    }
+
+    /// Counts `records` that a consumer has fetched from `offsets`. Returns the offsets that it had not fetched before.
+    pub(crate) fn fetch(&mut self, pid: Pid, key: &PartitionKey, offsets: Range<i64>, records: u64) -> Ranges {
+        self.count_fetched(pid, records);
+        let fetches = self.fetches.entry((pid, key.clone())).or_default();
+        fetches.next = offsets.end;
+        fetches.offsets.insert_new(offsets)
     }
 
     /// Drops what is known about a topic.
     pub(crate) fn forget(&mut self, name: &str) {
         self.partitions.retain(|(topic, _), _| topic != name);
-        self.elections.retain(|(topic, _), _| topic != name);
     }
 
-    /// The producer that last sent a batch with this checksum.
-    pub(crate) fn sender_of(&self, topic_partition: &PartitionKey, crc: u32) -> Option<Pid> {
-        partition::find_sent(&self.partitions.get(topic_partition)?.sent, crc).map(|(_, sent)| sent.pid)
+    /// The producer whose batch with this checksum has reached a broker most recently.
+    pub(crate) fn sender_of(&self, key: &PartitionKey, crc: u32) -> Option<Pid> {
+        Some(self.partitions.get(key)?.with_checksum(crc)?.pid)
     }
 
     /// Processes an event log line.
-    pub(crate) fn handle_event(&mut self, line: &EventLine) {
+    pub(crate) fn handle_event(&mut self, world: &World, cluster: &Cluster, line: &EventLine) {
         match &line.what {
-            EventKind::BecameLeader { topic, partition, epoch } => {
-                let topic_partition = (topic.clone(), *partition);
-                let Some(election) = line.node.map(|node| Election { node, epoch: *epoch, line: line.clone() }) else {
-                    return;
-                };
-                self.elections.insert(topic_partition.clone(), Arc::new(election.clone()));
-                if self.partitions.contains_key(&topic_partition) {
-                    self.pending_elections.push((topic_partition, election));
+            EventKind::BecameLeader { topic, partition, epoch } if let Some(node) = line.node => {
+                let marks = cluster.broker(world, node).and_then(|broker| broker.replica_marks(topic, *partition));
+                let (key, election) =
+                    ((topic.clone(), *partition), Election { node, epoch: *epoch, line: line.clone() });
+                // A broker that is behind the metadata log takes part in elections that are over.
+                let is_over = self.elections.get(&key).is_some_and(|latest| latest.epoch > *epoch);
+                let is_deleted =
+                    |marks: &ReplicaMarks<'_>| self.flow(topic).is_some_and(|it| it.is_deleted(marks.topic_id));
+                if let Some(marks) = marks.filter(|marks| !is_over && !is_deleted(marks)) {
+                    self.follow_leader(&key, &election, &marks);
+                    self.elections.insert(key, Arc::new(election));
                 }
             }
             EventKind::Truncated { topic, partition, from, to } => {
@@ -273,13 +340,10 @@ impl Ledger {
                 }
             }
             EventKind::MetadataChanged { changes, .. } => {
-                // A recreated topic is unrelated to an earlier one of the same name.
                 for change in changes {
                     match change {
-                        Change::TopicCreated(name) => self.forget(name),
-                        Change::TopicDeleted(name) => {
-                            _ = self.flows.get_mut(name).map(|flow| Arc::make_mut(flow).restart())
-                        }
+                        Change::TopicCreated(name) => self.topic_created(world.now(), name),
+                        Change::TopicDeleted(name) => _ = self.pending_deletions.insert(name.clone()),
                         _ => {}
                     }
                 }
@@ -295,30 +359,11 @@ impl Ledger {
         }
     }
 
-    /// Scans the leaders' logs of partitions that had an election or an append.
-    pub(crate) fn scan(&mut self, world: &World, cluster: &Cluster, steps: &[PartitionStep]) {
-        if !self.pending_elections.is_empty() {
-            for (topic_partition, election) in std::mem::take(&mut self.pending_elections) {
-                self.check_new_leader(world, cluster, &topic_partition, &election);
-            }
-        }
-        for (topic_partition, base_offset, crc) in std::mem::take(&mut self.late_acknowledgements) {
-            self.check_late_acknowledgement(world, cluster, &topic_partition, (base_offset, crc));
-        }
-        if !self.appended_to.is_empty() {
-            for topic_partition in std::mem::take(&mut self.appended_to) {
-                self.scan_appended(world, cluster, &topic_partition);
-            }
-        }
-        if !self.unexplained.is_empty() {
-            let partitions = &mut self.partitions;
-            let unknown = |topic_partition: &PartitionKey| {
-                partitions
-                    .get_mut(topic_partition)
-                    .is_some_and(|ledger| !Arc::make_mut(ledger).explain(topic_partition, steps))
-            };
-            self.unexplained.retain(unknown);
-        }
+    /// Looks for the causes of new losses in the partitions' recent changes.
+    pub(crate) fn explain(&mut self, steps: &[PartitionStep]) {
+        self.unexplained.retain(|key| {
+            self.partitions.get_mut(key).is_some_and(|ledger| !Arc::make_mut(ledger).explain(key, steps))
+        });
     }
 }
 

@@ -1,21 +1,24 @@
-//! The ledger's state for one partition: the batches sent to it and those acknowledged. The stored details are bounded,
-//! and the counts are updated incrementally.
+//! The ledger's state for one partition: the batches that were sent to it, appended and acknowledged. The stored details are
+//! bounded, and the counts are updated incrementally.
 
 use super::{
     ProduceExchange,
+    batches::{Acknowledged, Attempt, SendState, SentBatch, record_count, sequence_of},
     entry::{Cause, Entry, EntryDetails, EntryEvent, Kind},
 };
 use crate::{messages::msg, observers::blocks::Blocks};
+use ottla_broker::BatchContent;
+use ottla_client::flow::{Dispatch, RequestRef};
 use ottla_collections::OrderedMap;
 use ottla_records::{Batch, BatchHeader};
-use ottla_view::{EventLine, LAPTOP};
-use ottla_world::{Pid, Time};
-use std::{collections::VecDeque, sync::Arc};
+use ottla_view::EventLine;
+use ottla_world::{ConnectionId, Pid, Time};
+use std::{collections::VecDeque, ops::Range, sync::Arc};
 
-/// The maximum number of acknowledged batches stored individually per partition.
-pub(super) const MAX_ACKED_BATCHES: usize = 2000;
-/// The maximum number of sent batches stored by checksum.
-const MAX_SENT_BATCHES: usize = 2000;
+/// The number of sent and of appended batches that are stored individually.
+pub(super) const MAX_BATCHES: usize = 2000;
+/// The number of attempts that are stored for a batch.
+const MAX_ATTEMPTS: usize = 30;
 /// The size of the largest sent batch whose records are stored.
 const MAX_KEPT_BYTES: usize = 2048;
 /// The number of a producer's recent acknowledgements that are checked for ordering. It exceeds the number that can be
@@ -24,7 +27,7 @@ const ORDER_WINDOW: usize = 32;
 /// The maximum number of producers to track at once.
 const MAX_PRODUCERS: usize = 256;
 /// The maximum number of losses, duplicates and reorderings described per partition. The rest are only counted.
-pub(super) const MAX_ENTRIES: usize = 30;
+const MAX_ENTRIES: usize = 30;
 
 /// Record counts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -40,287 +43,236 @@ pub(super) struct Counts {
     pub(super) duplicated: u64,
 }
 
-/// An acknowledged batch.
-#[derive(Clone, Debug)]
-pub(super) struct AcknowledgedBatch {
-    /// The producer.
-    pub(super) pid: Pid,
-    /// The offset after its last record.
+/// A batch's first offset and leader epoch, which identify it in every replica's log.
+pub(super) type Place = (i64, i32);
+
+/// A batch that a leader has appended.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Append {
     pub(super) end: i64,
-    pub(super) records: u64,
-    pub(super) crc: u32,
-    /// Producer id, epoch and first sequence; -1 without idempotence.
-    pub(super) sequence: (i64, i16, i32),
-    pub(super) acks: i16,
-    pub(super) node: Option<i32>,
-    /// The broker that received the first attempt.
-    pub(super) first_node: Option<i32>,
-    /// The leader epoch it was appended in, once it was seen in the leader's log.
-    pub(super) epoch: Option<i32>,
-    /// When the first attempt arrived, if that was observed.
-    pub(super) first_attempt_at: Option<Time>,
-    pub(super) acked_at: Time,
-    pub(super) lost: bool,
+    pub(super) content: BatchContent,
+    /// The number of the sent batch.
+    pub(super) sent: Option<u64>,
+    /// Whether the current leader has it.
+    pub(super) is_in_log: bool,
 }
 
-impl AcknowledgedBatch {
-    /// Whether this acknowledgement is for the batch found at its offset in a log. If no producer sent that checksum,
-    /// the broker has rewritten the batch through recompression, timestamping or compaction.
-    pub(super) fn matches(&self, header: &BatchHeader, sent: &SentBatches) -> bool {
-        let is_same = || self.end == header.next_offset() && self.sequence == sequence_of(header);
-        self.crc == header.crc || (is_same() && find_sent(sent, header.crc).is_none())
-    }
-
-    /// When the first attempt arrived, or the time of the acknowledgement if that is unknown.
-    pub(super) fn sent_at(&self) -> Time {
-        self.first_attempt_at.unwrap_or(self.acked_at)
-    }
-
-    pub(super) fn details(&self) -> EntryDetails {
-        let (pid, node, acks) = (Some(self.pid), self.node, self.acks);
-        EntryDetails {
-            pid,
-            node,
-            acks,
-            first_attempt_at: self.sent_at(),
-            outcome_at: self.acked_at,
-            ..EntryDetails::default()
-        }
-    }
-
-    /// Describes the send and the acknowledgement. The text is built on demand because few batches ever need it.
-    pub(super) fn events(&self, base_offset: i64) -> Vec<EntryEvent> {
-        let acks = if self.acks == 1 { "acks=1" } else { "acks=all" };
-        let text = msg!(event_acknowledged_at, base_offset, acks);
-        let acked = EntryEvent { at: self.acked_at, node: self.node, text, line: None };
-        let first_attempt =
-            self.first_attempt_at.map(|at| arrival((at, self.first_node), self.pid, self.records, false));
-        vec![first_attempt.unwrap_or_else(|| acked.clone()), acked]
-    }
-}
-
-/// Sent batches, keyed by arrival order and checksum. Lookups by checksum start with the newest, where the match
-/// usually is.
-pub(super) type SentBatches = Blocks<(u64, u32), Arc<SentBatch>>;
-
-pub(super) fn find_sent(sent: &SentBatches, crc: u32) -> Option<((u64, u32), &SentBatch)> {
-    sent.iter().rev().find(|((_, checksum), _)| *checksum == crc).map(|(key, sent)| (key, &**sent))
-}
-
-/// A batch that was sent.
-#[derive(Clone, Debug)]
-pub(super) struct SentBatch {
-    /// The number of intended batches with this checksum: one, unless a producer sent an identical batch after an
-    /// acknowledgement.
-    pub(super) intended_count: u32,
-    /// The offsets at which it was seen in the log.
-    pub(super) log_offsets: Vec<i64>,
-    pub(super) pid: Pid,
-    pub(super) records: u64,
-    /// When the first attempt arrived.
-    pub(super) first_attempt_at: Time,
-    /// The broker that received the first attempt.
-    pub(super) first_node: Option<i32>,
-    /// Whether it was retried before it was acknowledged.
-    pub(super) was_retried: bool,
-    /// Its position in the order of first attempts.
-    pub(super) order: u64,
-    /// Whether its producer considers it delivered, as it does at once with `acks=0`.
-    pub(super) acknowledged: bool,
-    /// Whether its producer has given up on it.
-    pub(super) has_failed: bool,
-    pub(super) acks: i16,
-    /// The batch itself if it is small, for the list of lost records.
-    pub(super) contents: Option<Batch>,
-    /// The arrival time and broker of each retry.
-    pub(super) retries: Vec<(Time, Option<i32>)>,
-}
-
-impl SentBatch {
-    /// Describes its latest attempt.
-    pub(super) fn details(&self) -> EntryDetails {
-        let (outcome_at, node) = self.retries.last().copied().unwrap_or((self.first_attempt_at, self.first_node));
-        let (pid, acks, first_attempt_at) = (Some(self.pid), self.acks, self.first_attempt_at);
-        EntryDetails { pid, node, acks, first_attempt_at, outcome_at, ..EntryDetails::default() }
-    }
-
-    /// Describes each attempt.
-    pub(super) fn events(&self) -> Vec<EntryEvent> {
-        let mut all = vec![arrival((self.first_attempt_at, self.first_node), self.pid, self.records, false)];
-        all.extend(self.retries.iter().map(|retry| arrival(*retry, self.pid, self.records, true)));
-        all
-    }
-}
-
-fn arrival((at, node): (Time, Option<i32>), pid: Pid, records: u64, is_retry: bool) -> EntryEvent {
-    let broker = node.map_or_else(|| msg!(event_unknown_broker).to_owned(), |node| msg!(event_broker, node));
-    let text = if is_retry {
-        msg!(event_resent, producer = super::producer_name(pid), count = records, broker)
-    } else {
-        msg!(event_sent, producer = super::producer_name(pid), count = records, broker)
-    };
-    EntryEvent { at, node: Some(LAPTOP), text, line: None }
-}
-
-/// The batches sent to one partition and their acknowledgements. Checkpoints share the batches that have not changed.
+/// The batches of one partition. Checkpoints share the batches that have not changed.
 #[derive(Clone, Debug, Default)]
 pub(super) struct PartitionLedger {
-    /// The checksums of the latest batches that failed before they reached a broker.
-    pub(super) failed_unseen: VecDeque<u32>,
     pub(super) counts: Counts,
-    /// Keyed by base offset and a counter, because a lost batch and its replacement have the same offset.
-    pub(super) acked_batches: Blocks<(i64, u64), Arc<AcknowledgedBatch>>,
+    /// By number, in the order of their first attempts.
+    pub(super) sent: Blocks<u64, Arc<SentBatch>>,
+    pub(super) appends: Blocks<Place, Append>,
+    /// The offsets of each leader epoch in the leader's log.
+    pub(super) epochs: Vec<(i32, Range<i64>)>,
+    /// By number, in the order of their acknowledgements.
+    pub(super) acknowledged: Blocks<u64, Acknowledged>,
+    /// Batches that were acknowledged before this number went to a deleted topic.
+    pub(super) first_number: u64,
     /// Older acknowledged batches that are only counted: the number of records and their end offset.
     pub(super) evicted: (u64, i64),
-    pub(super) sent: SentBatches,
-    /// The arrival order and base offset of each producer's most recently acknowledged batches, by process and producer
-    /// id. There is no ordering guarantee between two producers in one process.
-    recent: OrderedMap<(Pid, i64), VecDeque<(u64, i64)>>,
+    /// The numbers and base offsets of each producer's most recently acknowledged batches.
+    recent: OrderedMap<(Pid, ConnectionId), VecDeque<(u64, i64)>>,
     next_number: u64,
-    /// The offset up to which the leader's log has been scanned.
-    pub(super) scanned_to: Option<i64>,
     pub(super) entries: VecDeque<Entry>,
-    /// The number of entries that have been evicted.
-    pub(super) evicted_entries: u64,
 }
 
 impl PartitionLedger {
-    /// Records that a batch, or a retry of it, reached a broker.
-    pub(super) fn record_sent(&mut self, exchange: ProduceExchange, header: &BatchHeader, contents: Option<&Batch>) {
-        let records = record_count(header);
-        if exchange.acks == 0 {
-            self.counts.acks_0 += records;
-        }
-        let order = self.next_number;
+    fn take_number(&mut self) -> u64 {
         self.next_number += 1;
-        if let Some(sent) = self.sent_mut(header.crc) {
-            if sent.pid == exchange.pid && !sent.acknowledged {
-                sent.was_retried = true;
-                if sent.retries.len() < MAX_ENTRIES {
-                    sent.retries.push((exchange.at, exchange.node));
-                }
-            } else {
-                sent.intended_count += 1;
-                (sent.pid, sent.order, sent.acknowledged, sent.has_failed) =
-                    (exchange.pid, order, exchange.acks == 0, false);
-                (sent.first_attempt_at, sent.first_node, sent.was_retried, sent.retries) =
-                    (exchange.at, exchange.node, false, Vec::new());
+        self.next_number - 1
+    }
+
+    /// The number of the newest batch with a matching attempt. It is usually one of the last few.
+    pub(super) fn find_sent(&self, is_wanted: impl Fn(&Attempt) -> bool) -> Option<u64> {
+        self.sent.iter().rev().find(|(_, sent)| sent.attempts.iter().any(&is_wanted)).map(|(number, _)| number)
+    }
+
+    pub(super) fn sent_mut(&mut self, number: u64) -> Option<&mut SentBatch> {
+        self.sent.get_mut(&number).map(Arc::make_mut)
+    }
+
+    /// The batch that a request has, and its number.
+    pub(super) fn sent_in(&mut self, request: RequestRef) -> Option<(u64, &mut SentBatch)> {
+        let number = self.find_sent(|attempt| attempt.request == request)?;
+        Some((number, self.sent_mut(number)?))
+    }
+
+    /// The newest batch with this checksum that has reached a broker.
+    pub(super) fn with_checksum(&self, crc: u32) -> Option<&SentBatch> {
+        self.sent.get(&self.find_sent(|attempt| attempt.crc == crc && attempt.arrival.is_some())?).map(Arc::as_ref)
+    }
+
+    /// The producer of a stored batch, if it is known, and whether the batch was acknowledged at its offset.
+    pub(super) fn producer_of(&self, header: &BatchHeader) -> (Option<Pid>, bool) {
+        let (base, epoch) = (header.base_offset, header.partition_leader_epoch);
+        let sent = self.appends.get(&(base, epoch)).and_then(|append| self.sent.get(&append.sent?));
+        let since = sent.and_then(|sent| sent.arrivals().next()).map_or(Time::ZERO, |(at, _)| at);
+        let mut later = self.current().take(MAX_BATCHES).take_while(|batch| batch.at >= since);
+        let acknowledged = later.find(|batch| (batch.base_offset, batch.epoch) == (base, Some(epoch)));
+        (acknowledged.map(|batch| batch.pid).or(sent.map(|sent| sent.pid)), acknowledged.is_some())
+    }
+
+    /// Records an attempt to send a batch. `bytes` is the encoded batch, if its records are to be listed.
+    pub(super) fn dispatched(&mut self, pid: Pid, dispatch: Dispatch, header: &BatchHeader, bytes: Option<&[u8]>) {
+        let attempt = Attempt { request: dispatch.request, crc: header.crc, arrival: None };
+        if let Some((_, sent)) = dispatch.retry_of.and_then(|request| self.sent_in(request)) {
+            if sent.attempts.len() == MAX_ATTEMPTS {
+                sent.attempts.remove(MAX_ATTEMPTS / 2);
             }
-            return;
+            return sent.attempts.push(attempt);
         }
-        if self.sent.len() >= MAX_SENT_BATCHES {
+        if self.sent.len() >= MAX_BATCHES {
             self.sent.pop_first();
         }
+        let bytes = bytes.filter(|bytes| bytes.len() <= MAX_KEPT_BYTES);
         let sent = SentBatch {
-            intended_count: 1,
+            pid,
+            producer: dispatch.producer,
+            records: record_count(header),
+            acks: dispatch.acks,
+            state: SendState::Open,
+            attempts: vec![attempt],
             log_offsets: Vec::new(),
-            pid: exchange.pid,
-            records,
-            first_attempt_at: exchange.at,
-            first_node: exchange.node,
-            was_retried: false,
-            order,
-            acknowledged: exchange.acks == 0,
-            has_failed: self.failed_unseen.contains(&header.crc),
-            acks: exchange.acks,
-            // A copy does not keep the whole request in memory.
-            contents: contents
-                .filter(|batch| batch.bytes.len() <= MAX_KEPT_BYTES)
-                .map(|batch| Batch { header: *header, bytes: batch.bytes.to_vec().into() }),
-            retries: Vec::new(),
+            is_placed: false,
+            in_deleted_topic: None,
+            // A copy does not keep the producer's whole buffer in memory.
+            contents: bytes.map(|bytes| Batch { header: *header, bytes: bytes.to_vec().into() }),
         };
-        self.sent.insert((order, header.crc), Arc::new(sent));
+        let number = self.take_number();
+        self.sent.insert(number, Arc::new(sent));
     }
 
-    /// Returns a mutable reference to the sent batch with this checksum.
-    pub(super) fn sent_mut(&mut self, crc: u32) -> Option<&mut SentBatch> {
-        let (key, _) = find_sent(&self.sent, crc)?;
-        self.sent.get_mut(&key).map(Arc::make_mut)
-    }
-
-    /// Records that a batch was acknowledged at `base_offset`.
-    pub(super) fn acknowledged(&mut self, exchange: ProduceExchange, base_offset: i64, header: &BatchHeader) {
-        if base_offset < 0 {
-            return;
+    /// Records that an attempt has reached a broker.
+    pub(super) fn arrived(&mut self, exchange: ProduceExchange, header: &BatchHeader) {
+        if exchange.acks == 0 {
+            self.counts.acks_0 += record_count(header);
         }
-        let records = record_count(header);
-        match exchange.acks {
-            1 => self.counts.acks_1 += records,
-            _ => self.counts.acks_all += records,
-        }
-        let sent = self.sent_mut(header.crc);
-        let batch = AcknowledgedBatch {
-            pid: exchange.pid,
-            end: base_offset + i64::from(header.last_offset_delta) + 1,
-            records,
-            crc: header.crc,
-            sequence: sequence_of(header),
-            acks: exchange.acks,
-            node: exchange.node,
-            first_node: sent.as_ref().map_or(exchange.node, |sent| sent.first_node),
-            epoch: None,
-            first_attempt_at: sent.as_ref().map(|sent| sent.first_attempt_at),
-            acked_at: exchange.at,
-            lost: false,
-        };
-        if let Some(sent) = sent {
-            sent.acknowledged = true;
-            let order = sent.order;
-            self.check_order(order, base_offset, &batch);
-        }
-        self.acked_batches.insert((base_offset, self.next_number), Arc::new(batch));
-        self.next_number += 1;
-        if self.acked_batches.len() > MAX_ACKED_BATCHES
-            && let Some((_, old)) = self.acked_batches.pop_first()
-            && !old.lost
+        if let Some((_, sent)) = self.sent_in(exchange.request)
+            && let Some(attempt) = sent.attempts.iter_mut().rfind(|attempt| attempt.request == exchange.request)
         {
-            self.evicted = (self.evicted.0 + old.records, self.evicted.1.max(old.end));
+            attempt.arrival = Some((exchange.at, exchange.node));
         }
     }
 
-    /// Returns the producer of a batch in a log, if known, and whether the batch was acknowledged at that offset.
-    pub(super) fn producer_of(&self, header: &BatchHeader) -> (Option<Pid>, bool) {
-        let mut at_offset = self.acked_batches.range((header.base_offset, 0)..=(header.base_offset, u64::MAX));
-        let batch = at_offset.find_map(|(_, batch)| Some(batch).filter(|batch| batch.matches(header, &self.sent)));
-        let sender = || find_sent(&self.sent, header.crc).map(|(_, sent)| sent.pid);
-        (batch.map(|batch| batch.pid).or_else(sender), batch.is_some())
+    /// The batches that leaders have appended at an offset, with their leader epochs.
+    pub(super) fn appends_at(&self, base: i64) -> impl Iterator<Item = (i32, &Append)> {
+        self.appends.range((base, i32::MIN)..=(base, i32::MAX)).map(|((_, epoch), append)| (epoch, append))
     }
 
-    pub(super) fn is_sequence_taken(&self, base_offset: i64, header: &BatchHeader) -> bool {
-        let mut at_offset = self.acked_batches.range((base_offset, 0)..=(base_offset, u64::MAX));
-        at_offset.any(|(_, batch)| !batch.lost && batch.sequence == sequence_of(header) && batch.crc != header.crc)
+    /// Records an acknowledgement. Returns it if the leader does not have its batch.
+    pub(super) fn acknowledge(
+        &mut self,
+        exchange: ProduceExchange,
+        (partition, base_offset): (i32, i64),
+        header: &BatchHeader,
+    ) -> Option<Acknowledged> {
+        let number = self.find_sent(|attempt| attempt.request == exchange.request);
+        let sent = number.and_then(|number| self.sent.get(&number));
+        let own = self.appends_at(base_offset).filter(|(_, append)| append.sent == number);
+        // A real client may encode a retry differently. The broker then answers with the offset of the first attempt.
+        let append = own.max_by_key(|(_, it)| it.is_in_log).or_else(|| self.appends_at(base_offset).last());
+        let mut arrivals = sent.into_iter().flat_map(|sent| sent.arrivals());
+        let first_arrival = arrivals.next().unwrap_or((exchange.at, exchange.node));
+        let is_deleted = sent.is_some_and(|sent| sent.in_deleted_topic.is_some() && sent.log_offsets.is_empty());
+        let batch = Acknowledged {
+            asked_at: arrivals.next_back().unwrap_or(first_arrival).0,
+            at: exchange.at,
+            pid: exchange.pid,
+            partition,
+            base_offset,
+            records: record_count(header),
+            acks: exchange.acks,
+            bytes: header.size_in_bytes(),
+            codec: header.compression().name(),
+            node: exchange.node,
+            first_arrival,
+            epoch: append.filter(|_| !is_deleted).map(|(epoch, _)| epoch),
+            identity: (sequence_of(header), header.crc),
+            is_lost: !is_deleted && append.is_some_and(|(_, append)| !append.is_in_log),
+        };
+        drop(arrivals);
+        if let Some((number, producer)) = number.zip(sent.map(|sent| sent.producer)).filter(|_| !is_deleted) {
+            self.check_order((exchange.pid, producer), number, &batch);
+        }
+        match exchange.acks {
+            1 => self.counts.acks_1 += batch.records,
+            _ => self.counts.acks_all += batch.records,
+        }
+        let number = self.take_number();
+        self.acknowledged.insert(number, batch);
+        batch.is_lost.then_some(batch)
     }
 
-    fn check_order(&mut self, order: u64, base_offset: i64, batch: &AcknowledgedBatch) {
-        let (pid, records) = (batch.pid, batch.records);
-        let producer = (pid, batch.sequence.0);
+    /// Keeps at most `limit` acknowledged batches individually.
+    pub(super) fn evict(&mut self, limit: usize) {
+        while self.acknowledged.len() > limit
+            && let Some((number, old)) = self.acknowledged.pop_first()
+        {
+            if !old.is_lost && number >= self.first_number {
+                self.evicted = (self.evicted.0 + old.records, self.evicted.1.max(old.end()));
+            }
+        }
+    }
+
+    /// The acknowledged batches of the topic as it is now, newest first.
+    pub(super) fn current(&self) -> impl Iterator<Item = &Acknowledged> {
+        self.acknowledged.iter().rev().take_while(|(number, _)| *number >= self.first_number).map(|(_, batch)| batch)
+    }
+
+    /// Whether a batch has reached a broker since the topic was created.
+    pub(super) fn is_in_use(&self) -> bool {
+        let mut sent = self.sent.iter().rev().take_while(|(number, _)| *number >= self.first_number);
+        self.counts != Counts::default() || sent.any(|(_, sent)| sent.arrivals().next().is_some())
+    }
+
+    /// Forgets the log of a deleted topic.
+    pub(super) fn close(&mut self) {
+        (self.appends, self.epochs, self.recent) = Default::default();
+        (self.first_number, self.evicted) = (self.next_number, (0, 0));
+    }
+
+    /// Records that the leader's log has a sent batch at `base`. If that is a second copy, returns the offset of the first.
+    pub(super) fn record_in_log(&mut self, number: u64, base: i64) -> Option<i64> {
+        let sent = self.sent_mut(number)?;
+        // Most batches appear only once.
+        sent.log_offsets.reserve_exact(1);
+        sent.log_offsets.push(base);
+        let first = Some(sent.log_offsets[0]).filter(|first| *first != base)?;
+        let (records, mut events) = (sent.records, sent.events());
+        let details = EntryDetails { node: sent.arrivals().next().and_then(|(_, node)| node), ..sent.details() };
+        let text = msg!(event_duplicated, first, second = base);
+        events.push(EntryEvent { at: details.outcome_at, node: None, text, line: None });
+        self.counts.duplicated += records;
+        self.add_entry(
+            Entry::new(Kind::Duplicated, base, records, Cause::DuplicateRetry, events).with_details(details),
+        );
+        Some(first)
+    }
+
+    fn check_order(&mut self, producer: (Pid, ConnectionId), number: u64, batch: &Acknowledged) {
         if self.recent.len() >= MAX_PRODUCERS && !self.recent.contains_key(&producer) {
             self.recent.pop_first();
         }
-        let recent = self.recent.entry(producer).or_default();
-        let overtaken_by = recent
-            .iter()
-            .find(|(other_order, offset)| *other_order > order && *offset < base_offset)
-            .map(|(_, offset)| *offset);
+        let (recent, base_offset) = (self.recent.entry(producer).or_default(), batch.base_offset);
+        let overtaken_by = recent.iter().copied().find(|(other, offset)| *other > number && *offset < base_offset);
         if recent.len() >= ORDER_WINDOW {
             recent.pop_front();
         }
-        recent.push_back((order, base_offset));
-        let Some(other) = overtaken_by else { return };
-        self.counts.out_of_order += records;
-        let mut events = batch.events(base_offset);
-        let text = msg!(event_overtaken, other);
-        events.push(EntryEvent { at: batch.acked_at, node: batch.node, text, line: None });
-        let details = EntryDetails { node: batch.first_node, ..batch.details() };
-        self.add_entry(
-            Entry::new(Kind::OutOfOrder, base_offset, records, Cause::ReorderedRetry, events).with_details(details),
-        );
+        recent.push_back((number, base_offset));
+        let Some((_, other)) = overtaken_by else { return };
+        self.counts.out_of_order += batch.records;
+        let mut events = batch.events();
+        events.push(EntryEvent { at: batch.at, node: batch.node, text: msg!(event_overtaken, other), line: None });
+        let details = EntryDetails { node: batch.first_arrival.1, ..batch.details() };
+        let entry = Entry::new(Kind::OutOfOrder, base_offset, batch.records, Cause::ReorderedRetry, events);
+        self.add_entry(entry.with_details(details));
     }
 
     pub(super) fn add_entry(&mut self, entry: Entry) {
         if self.entries.len() >= MAX_ENTRIES {
             self.entries.pop_front();
-            self.evicted_entries += 1;
         }
         self.entries.push_back(entry);
     }
@@ -335,21 +287,15 @@ impl PartitionLedger {
     /// The number of acknowledged records below `offset` that are not lost.
     pub(super) fn surviving_below(&self, offset: i64) -> u64 {
         let surviving = self.counts.acks_1 + self.counts.acks_all - self.counts.lost;
-        // Scan from the end: the high watermark trails the log end closely, so few batches are above it.
-        let newest =
-            self.acked_batches.iter().rev().take_while(|((base, _), batch)| *base >= offset || batch.end > offset);
-        let above: u64 = newest.filter(|(_, batch)| !batch.lost).map(|(_, batch)| batch.records).sum();
-        surviving.saturating_sub(above)
+        // The high watermark trails the log end closely, and acknowledgements arrive almost in the order of their offsets.
+        let mut below = 0;
+        let newest = self.current().take_while(|batch| {
+            below += usize::from(batch.end() <= offset);
+            below <= ORDER_WINDOW
+        });
+        let above = newest.filter(|batch| !batch.is_lost && batch.end() > offset);
+        surviving.saturating_sub(above.map(|batch| batch.records).sum())
     }
-}
-
-fn sequence_of(header: &BatchHeader) -> (i64, i16, i32) {
-    (header.producer_id, header.producer_epoch, header.base_sequence)
-}
-
-/// The record count in a batch's header.
-pub(super) fn record_count(header: &BatchHeader) -> u64 {
-    u64::from(header.records_count.max(0).unsigned_abs())
 }
 
 impl EntryEvent {
@@ -357,5 +303,32 @@ impl EntryEvent {
     pub(super) fn from_event(line: &EventLine) -> EntryEvent {
         let (at, node, text) = (Time::from_micros(line.at_us), line.node, line.text.clone());
         EntryEvent { at, node, text, line: Some(line.id) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ottla_records::{BatchBuilder, Compression, TimestampType};
+
+    #[test]
+    fn two_producers_of_one_process_neither_repeat_nor_overtake_each_other() {
+        let (mut ledger, pid) = (PartitionLedger::default(), Pid(7));
+        let mut builder = BatchBuilder::new(Compression::None, None, TimestampType::CreateTime);
+        builder.append(0, None, Some(b"equal"), &[]);
+        let header = BatchHeader::parse(&builder.build(0, -1)).unwrap();
+        let request = |producer| (ConnectionId(producer), 0);
+        for producer in [0, 1] {
+            let dispatch =
+                Dispatch { producer: ConnectionId(producer), request: request(producer), retry_of: None, acks: 1 };
+            ledger.dispatched(pid, dispatch, &header, None);
+        }
+        for (offset, producer) in [(0, 1), (1, 0)] {
+            let exchange = ProduceExchange { at: Time::ZERO, pid, node: Some(1), acks: 1, request: request(producer) };
+            let (number, _) = ledger.sent_in(exchange.request).unwrap();
+            assert_eq!(ledger.record_in_log(number, offset), None);
+            ledger.acknowledge(exchange, (0, offset), &header);
+        }
+        assert_eq!(ledger.entries, []);
     }
 }

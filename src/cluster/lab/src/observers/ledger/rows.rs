@@ -19,6 +19,7 @@ impl Ledger {
         let partitions: Vec<LedgerPartitionRow> = self
             .partitions
             .iter()
+            .filter(|(_, ledger)| ledger.is_in_use())
             .map(|(topic_partition, ledger)| {
                 partition_row(topic_partition, ledger, leader(&topic_partition.0, topic_partition.1))
             })
@@ -33,7 +34,7 @@ impl Ledger {
         LedgerRow {
             acknowledged: sum(|p| p.by_leader + p.by_all),
             lost: sum(|p| p.lost),
-            read: self.delivered_records,
+            read: self.fetched.values().sum(),
             out_of_order: sum(|p| p.out_of_order),
             duplicated: sum(|p| p.duplicated),
             partitions,

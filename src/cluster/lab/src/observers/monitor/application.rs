@@ -3,7 +3,7 @@
 use super::{
     SAMPLE_MS,
     harm::{Harm, HarmKind, Periods},
-    input::{Delivery, InputTracker, Queue, RecordId},
+    input::{InputTracker, Queue, RecordId},
 };
 use ottla_collections::StableSort;
 use ottla_shell::ServiceEvent;
@@ -76,7 +76,9 @@ impl Application {
             ServiceEvent::Processed { partition, offset, id: text, key } => {
                 // A key that equals the record's ID is unique, so tracking its order would only use memory.
                 let key = key.as_deref().filter(|key| key != text);
-                id.into_iter().for_each(|id| self.process(now, (*partition, *offset), id, key));
+                if let Some(id) = id {
+                    self.process(now, (*partition, *offset), id, key);
+                }
             }
             ServiceEvent::Waiting { oldest_ms } if *oldest_ms > LATE_MS => {
                 self.late_until = now.plus_millis(SAMPLE_MS + self.interval_ms);
@@ -88,12 +90,10 @@ impl Application {
 
     fn process(&mut self, now: Time, location: (i32, i64), id: RecordId, key: Option<&str>) {
         let skipped = self.tracker.skipped;
-        let kind = match self.tracker.process(now, location, id, key) {
-            Delivery::Duplicated if !self.is_idempotent => Some(HarmKind::Duplicated),
-            Delivery::Reordered if !self.is_idempotent => Some(HarmKind::Reordered),
-            _ => None,
-        };
-        kind.into_iter().for_each(|kind| self.harm.add(kind, (now, now), 1));
+        let kind = self.tracker.process(now, location, id, key).filter(|_| !self.is_idempotent);
+        if let Some(kind) = kind {
+            self.harm.add(kind, (now, now), 1);
+        }
         self.counters.processed += 1;
         self.counters.mismatched += self.tracker.skipped - skipped + u64::from(kind == Some(HarmKind::Duplicated));
     }

@@ -1,12 +1,14 @@
 //! Compares the records that were produced to an application's input topic with those that it processed, to find its
 //! backlog and the records that it skipped, repeated or reordered.
 
+use super::HarmKind;
+use crate::observers::ranges::Ranges;
 use ottla_collections::OrderedMap;
 use ottla_world::Time;
 use std::collections::VecDeque;
 
 /// A record's ID: the producer run (one start of the producer) and the record's sequence number in it.
-pub(super) type RecordId = (u32, u64);
+pub(super) type RecordId = (u32, i64);
 
 /// A queue counts as shrinking if its length fell over each of the last two periods of this many samples.
 const TREND_SAMPLES: usize = 3;
@@ -16,11 +18,10 @@ const TREND_SAMPLES: usize = 3;
 pub(super) struct InputTracker {
     /// The unprocessed records, by partition.
     pub(super) queues: OrderedMap<i32, Queue>,
-    /// The processed records, as ranges of consecutive sequence numbers: the ID of a range's first record maps to its
-    /// last sequence number.
-    processed: OrderedMap<RecordId, u64>,
+    /// The sequence numbers of the processed records, by producer run.
+    processed: OrderedMap<u32, Ranges>,
     /// The highest sequence number that was processed, by producer run and record key.
-    highest_sequences: OrderedMap<(u32, String), u64>,
+    highest_sequences: OrderedMap<(u32, String), i64>,
     /// The records that the application has skipped, and when. A record is removed if it is processed later, for
     /// example after an offset reset.
     pub(super) missing: OrderedMap<RecordId, Time>,
@@ -43,15 +44,6 @@ struct PendingRecord {
     id: RecordId,
     offset: i64,
     written_at: Time,
-}
-
-/// How a record was processed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Delivery {
-    InOrder,
-    Duplicated,
-    /// After a later record with the same key.
-    Reordered,
 }
 
 impl Queue {
@@ -88,29 +80,25 @@ impl InputTracker {
         }
     }
 
-    /// Records that the application processed a record, and classifies the delivery.
+    /// Records that the application processed a record. Returns the harm, if it is a repeat or follows a later one with its key.
     pub(super) fn process(
         &mut self,
         now: Time,
-        (partition, offset): (i32, i64),
+        place: (i32, i64),
         id: RecordId,
         key: Option<&str>,
-    ) -> Delivery {
-        let is_repeated = self.is_processed(id);
-        if !is_repeated {
-            self.mark_processed(id);
-            self.missing.remove(&id);
+    ) -> Option<HarmKind> {
+        let (run, sequence) = id;
+        let is_new =
+            !self.processed.entry(run).or_default().insert_new(sequence..sequence.saturating_add(1)).is_empty();
+        self.missing.remove(&id);
+        self.advance_queue(now, place, id);
+        if !is_new {
+            return Some(HarmKind::Duplicated);
         }
-        self.advance_queue(now, (partition, offset), id);
-        match key.filter(|_| !is_repeated).map(|key| self.highest_sequences.entry((id.0, key.to_owned())).or_default())
-        {
-            None if is_repeated => Delivery::Duplicated,
-            Some(newest) if *newest > id.1 => Delivery::Reordered,
-            newest => {
-                newest.into_iter().for_each(|newest| *newest = id.1);
-                Delivery::InOrder
-            }
-        }
+        let highest = self.highest_sequences.entry((run, key?.to_owned())).or_default();
+        *highest = sequence.max(*highest);
+        (*highest > sequence).then_some(HarmKind::Reordered)
     }
 
     /// Removes a record from its queue, with those before it in the log, which the application has skipped.
@@ -118,7 +106,9 @@ impl InputTracker {
         let Some(queue) = self.queues.get_mut(&partition) else { return };
         queue.progress_at = now;
         let position = queue.records.iter().position(|record| record.id == id);
-        position.into_iter().for_each(|position| _ = queue.records.remove(position));
+        if let Some(position) = position {
+            queue.records.remove(position);
+        }
         // Offsets are reused after a truncation and unknown with `acks=0`, so a record also counts as earlier if it is
         // from the same producer run and ahead in the queue.
         let is_earlier = |(index, record): &(usize, &PendingRecord)| {
@@ -132,18 +122,7 @@ impl InputTracker {
         }
     }
 
-    /// The last range of processed records that starts at or before `id` in the same producer run.
-    fn range_before(&self, id: RecordId) -> Option<(RecordId, u64)> {
-        self.processed.range((id.0, 0)..=id).next_back().map(|(first, last)| (*first, *last))
-    }
-
-    fn is_processed(&self, id: RecordId) -> bool {
-        self.range_before(id).is_some_and(|(_, last)| id.1 <= last)
-    }
-
-    fn mark_processed(&mut self, id: RecordId) {
-        let first = self.range_before(id).filter(|(_, last)| last + 1 == id.1).map_or(id, |(first, _)| first);
-        let last = id.1.checked_add(1).and_then(|next| self.processed.remove(&(id.0, next))).unwrap_or(id.1);
-        self.processed.insert(first, last);
+    fn is_processed(&self, (run, sequence): RecordId) -> bool {
+        self.processed.get(&run).is_some_and(|sequences| sequences.contains(sequence))
     }
 }

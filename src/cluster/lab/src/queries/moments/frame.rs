@@ -93,11 +93,11 @@ pub(super) fn add_records(
     first: i64,
 ) -> Option<i64> {
     let text = |field: &[u8]| String::from_utf8_lossy(&field[..field.len().min(MAX_FIELD_BYTES)]).into_owned();
-    let (key, mut last) = ((partition.topic.clone(), partition.partition), None);
+    let (producer_of, mut last) = (lab.ledger().producers_of(&partition.topic, partition.partition), None);
     for batch in Batches::new(batches?.clone()).map_while(Result::ok).filter(|batch| !batch.header.is_control()) {
         let writer = match message.from {
             Endpoint::Program(pid) => Some(pid),
-            _ => lab.ledger().sender_of(&key, batch.header.crc).map(|pid| pid.0),
+            _ => producer_of(&batch.header).0.map(|pid| pid.0),
         };
         for record in batch.records(&mut Limits::default()).iter().flatten().filter(|record| record.offset >= first) {
             last = Some(record.offset);

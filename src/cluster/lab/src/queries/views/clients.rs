@@ -59,10 +59,9 @@ fn is_superseded(lab: &Lab, client: &ExitedProgram, exited: Time, topics: &BTree
     // Process IDs only increase.
     let Some(first) = later.map(|command| command.pid).min() else { return false };
     let has_terminal = |other: &ExitedProgram| other.terminal.is_some() && other.terminal == client.terminal;
-    let partitions = lab.activity.acknowledged().iter().filter(|((topic, _), _)| topics.contains(topic));
-    let mut batches = partitions.flat_map(|(_, batches)| batches.iter().rev().take_while(|batch| batch.at >= exited));
+    let mut batches = topics.iter().flat_map(|topic| lab.ledger().acknowledged(topic).rev());
     lab.programs.exited().iter().any(|other| other.pid >= first.0 && has_terminal(other))
-        || batches.any(|batch| batch.pid >= first)
+        || batches.any(|batch| batch.pid >= first && batch.at >= exited)
 }
 
 fn card(lab: &Lab, image: Option<&MetadataImage>, info: &ProcessInfo) -> Option<ClientCard> {
@@ -94,9 +93,6 @@ fn card(lab: &Lab, image: Option<&MetadataImage>, info: &ProcessInfo) -> Option<
         |consumer: &&Consumer| is_service || consumer.group() == clients.consumer.and_then(Consumer::group);
     let consumers: Vec<&Consumer> = all.iter().filter_map(|clients| clients.consumer).filter(in_same_group).collect();
     let producer = producers().map(|producer| producer_row(&producer.view())).reduce(combine_producers);
-    // With `acks=0` there are no responses to count.
-    let unacknowledged = producers().filter(|_| producer.as_ref().is_some_and(|row| row.acks == 0));
-    let sent: u64 = unacknowledged.map(|producer| producer.metrics().records_delivered).sum();
     Some(ClientCard {
         is_suspended: info.state == ottla_world::ProcessState::Stopped,
         pid: pid.0,
@@ -108,7 +104,8 @@ fn card(lab: &Lab, image: Option<&MetadataImage>, info: &ProcessInfo) -> Option<
         positions: positions(lab, pid, member, &consumers),
         producer,
         member: member.map(|member| member_row(member, clients.consumer)),
-        records: lab.activity.records_of(pid) + sent,
+        records: lab.activity.records_of(pid),
+        produced: lab.ledger().produced_by(pid),
         writes: topic_names(clients.target, Some(producers().flat_map(Producer::topics).collect())),
         reads: topic_names(
             clients.source,

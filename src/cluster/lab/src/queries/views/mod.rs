@@ -50,7 +50,9 @@ impl Lab {
     pub(crate) fn live_view(&self, focused: &BTreeSet<String>, groups: Groups) -> LabView {
         let mut view = self.view_with(groups, |_| Detail::only(focused));
         view.topics.retain(|topic| !topic.internal);
-        view.brokers.iter_mut().for_each(|broker| broker.replicas.retain(|strip| !strip.topic.starts_with("__")));
+        view.brokers
+            .iter_mut()
+            .for_each(|broker| broker.replicas.retain(|strip| !ottla_broker::is_internal_topic(&strip.topic)));
         view.clients.retain(|client| client.terminal.is_some());
         (view.flights, view.metrics, view.writers, view.schemas, view.security) = Default::default();
         view

@@ -27,7 +27,7 @@ pub(super) fn strips(
     let strip = |p: &PartitionView| {
         let state = image.and_then(|image| image.partition(&p.topic, p.partition));
         let (segments, older_segments) = bars(&p.segments);
-        let host = lab.cluster().host(node).filter(|_| !p.topic.starts_with("__"));
+        let host = lab.cluster().host(node).filter(|_| !ottla_broker::is_internal_topic(&p.topic));
         let log = host.map(|host| {
             let dir = format!("{}/{}-{}", lab.cluster().log_dir(node), p.topic, p.partition);
             StoredLog { host, dir, segments: &p.segments }

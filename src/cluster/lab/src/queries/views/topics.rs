@@ -7,7 +7,7 @@ use ottla_view::{PartitionRow, TopicRow};
 pub(super) fn rows(lab: &Lab, image: &MetadataImage) -> Vec<TopicRow> {
     let row = |topic: &ottla_controller::image::TopicImage| TopicRow {
         name: topic.name.clone(),
-        internal: topic.name.starts_with("__") || lab.activity.is_service_topic(&topic.name),
+        internal: lab.is_internal_topic(&topic.name),
         partitions: topic
             .partitions
             .iter()

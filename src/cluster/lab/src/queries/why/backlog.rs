@@ -4,10 +4,7 @@ use super::{chain::Chain, verdict::Verdict};
 use crate::{
     machines::metadata::leader_marks,
     messages::msg,
-    observers::{
-        activity::PartitionKey,
-        ledger::{Ranges, flow::Flow},
-    },
+    observers::{activity::PartitionKey, ledger::flow::Flow, ranges::Ranges},
 };
 use ottla_client::TopicPartition;
 use ottla_view::{CountKind, Diagnosis, Reader};
@@ -22,8 +19,7 @@ impl Chain<'_> {
     /// The records in a partition's log that a reader has yet to get to.
     pub(super) fn waiting(&self, flow: &Flow, reader: Option<&Reader>, key: &PartitionKey) -> Ranges {
         let Some(stored) = flow.partitions.get(&key.1) else { return Ranges::default() };
-        let (unprocessed, floor) = flow.unprocessed(stored, reader, self.lab.log_start_offset(&key.0, key.1));
-        unprocessed.within(floor..i64::MAX)
+        flow.unprocessed(stored, reader, self.lab.log_start_offset(&key.0, key.1)).waiting
     }
 
     pub(super) fn explain_waiting(&mut self, topic: &str, reader: Option<&Reader>) {
@@ -34,6 +30,11 @@ impl Chain<'_> {
         let Some(reader) = reader else { return };
         for partition in flow.partitions.keys() {
             self.explain_partition(flow, reader, &(topic.to_owned(), *partition));
+        }
+        let deleted = flow.logs().filter(|(_, stored)| stored.deleted_at.is_some());
+        let fetched = deleted.map(|(_, stored)| flow.unprocessed(stored, Some(reader), 0).waiting.len()).sum();
+        if fetched > 0 {
+            self.conclude(fetched, Verdict::new(Diagnosis::Working).detail(msg!(cause_fetched_before_deletion)));
         }
     }
 

@@ -5,10 +5,8 @@ use crate::{
     messages::msg,
     observers::{
         activity::{PartitionKey, SegmentDeletionReason},
-        ledger::{
-            Ranges,
-            flow::{Failure, FailureKind, Jump, JumpKind},
-        },
+        ledger::flow::{Failure, FailureKind, Jump, JumpKind, Progress, Stored},
+        ranges::Ranges,
     },
 };
 use ottla_causes::Client;
@@ -35,33 +33,72 @@ impl<'a> Chain<'a> {
         {
             self.explain_records(failure.records, failure.at, |chain| chain.explain_vanished(topic, failure));
         }
-        let first_count = reader.and_then(|reader| flow.readers.get(reader)?.first_partition_count);
-        for (partition, stored) in &flow.partitions {
-            let key = (topic.to_owned(), *partition);
-            let is_new = first_count.is_some_and(|count| usize::try_from(*partition).is_ok_and(|it| it >= count));
+        for (partition, stored) in flow.logs() {
+            let key = (topic.to_owned(), partition);
             for gone in stored.gone.iter().filter(|gone| !gone.lost_for(reader).is_empty()) {
                 self.explain_records(gone.lost_for(reader).len(), self.lab.now(), |chain| {
                     chain.explain_loss(&key, gone.details)
                 });
             }
-            let start = self.lab.log_start_offset(topic, *partition);
-            let (unprocessed, floor) = flow.unprocessed(stored, reader, start);
-            let mut skipped = unprocessed.within(0..floor);
-            for jump in reader.and_then(|reader| stored.readers.get(reader)).iter().flat_map(|it| it.jumps.iter().rev())
-            {
-                let offsets = skipped.remove(jump.from.unwrap_or(0)..jump.to);
-                if offsets.is_empty() {
-                    continue;
-                }
-                if self.resets_to_log_start(jump, start) {
-                    self.add_jump(&key, jump);
-                    self.explain_deletions(&key, offsets, jump.at);
-                } else {
-                    self.explain_records(offsets.len(), jump.at, |chain| chain.explain_skip(&key, jump, is_new));
+            let mut lost = flow.unprocessed(stored, reader, self.lab.log_start_offset(topic, partition)).lost;
+            if let Some(progress) = reader.and_then(|reader| stored.readers.get(reader)) {
+                lost = self.explain_skips(&key, stored, progress, lost);
+            }
+            for gone in &stored.gone {
+                let reused = lost.take(&gone.offsets).len();
+                if reused > 0 {
+                    self.explain_records(reused, self.lab.now(), |chain| {
+                        Some(chain.explain_loss(&key, gone.details)?.detail(msg!(cause_offsets_reused)))
+                    });
                 }
             }
-            self.explain_deletions(&key, skipped, self.lab.now());
+            self.explain_deletions(&key, stored, lost, self.lab.now());
         }
+    }
+
+    /// Explains the lost records that a reader has jumped over, and returns the others.
+    fn explain_skips(&mut self, key: &PartitionKey, stored: &Stored, progress: &Progress, mut lost: Ranges) -> Ranges {
+        let passed = progress.passed.iter().map(|(jump, offsets)| (jump, offsets.clone()));
+        let jumps = progress.jumps.iter().rev();
+        let forward = jumps.clone().map(|jump| (jump, Ranges::from(jump.from.unwrap_or(0)..jump.to)));
+        // After a truncation, new records get offsets below a position. Its reset skips them although it goes back.
+        let resets = jumps.filter(|jump| jump.kind == JumpKind::Position(Origin::OutOfRange));
+        for (jump, offsets) in passed.chain(forward).chain(resets.map(|jump| (jump, Ranges::from(0..jump.to)))) {
+            let skipped = lost.take(&offsets);
+            if skipped.is_empty() {
+                continue;
+            }
+            if self.resets_to_log_start(jump, self.lab.log_start_offset(&key.0, key.1)) {
+                self.add_jump(key, jump);
+                self.explain_deletions(key, stored, skipped, jump.at);
+            } else {
+                self.explain_records(skipped.len(), jump.at, |chain| {
+                    let verdict = chain.explain_skip(key, jump, progress.is_in_new_partition);
+                    verdict.or_else(|| Some(chain.explain_deleted_topic(&key.0, stored.deleted_at?)))
+                });
+            }
+        }
+        lost
+    }
+
+    fn explain_deleted_topic(&mut self, topic: &str, at: Time) -> Verdict {
+        let deleted = Change::TopicDeleted(topic.to_owned());
+        self.add_newest(at.as_micros(), |kind| has_change(kind, &deleted));
+        Verdict::new(Diagnosis::TopicDeleted)
+    }
+
+    /// Explains a position that comes from a deleted topic with the same name.
+    fn explain_recreation(&mut self, key: &PartitionKey, jump: &Jump) -> Verdict {
+        for change in [Change::TopicDeleted(key.0.clone()), Change::TopicCreated(key.0.clone())] {
+            self.add_newest(jump.at.as_micros(), |kind| has_change(kind, &change));
+        }
+        self.add_jump(key, jump);
+        let is_reset = matches!(jump.kind, JumpKind::Position(Origin::OutOfRange | Origin::NoCommit));
+        let detail = match self.reset_policy(jump).filter(|_| is_reset) {
+            Some(policy) => msg!(cause_reset_policy, policy),
+            None => msg!(cause_kept_position).to_owned(),
+        };
+        Verdict::new(Diagnosis::TopicRecreated).detail(detail)
     }
 
     /// The `auto.offset.reset` of the consumer that continued after a jump.
@@ -110,6 +147,7 @@ impl<'a> Chain<'a> {
     /// `is_new` says whether the partition was added after the reader had started.
     fn explain_skip(&mut self, key: &PartitionKey, jump: &Jump, is_new: bool) -> Option<Verdict> {
         let origin = match jump.kind {
+            _ if jump.is_after_recreation => return Some(self.explain_recreation(key, jump)),
             JumpKind::Dropped(Handling::GivenUp(attempts)) => {
                 return Some(Verdict::new(Diagnosis::AttemptsExhausted).detail(msg!(cause_attempts, attempts)));
             }
@@ -181,9 +219,13 @@ impl<'a> Chain<'a> {
     }
 
     /// Explains each offset by the first deletion that moved the log start offset past it.
-    fn explain_deletions(&mut self, key: &PartitionKey, mut offsets: Ranges, at: Time) {
+    fn explain_deletions(&mut self, key: &PartitionKey, stored: &Stored, mut offsets: Ranges, at: Time) {
         if offsets.is_empty() {
             return;
+        }
+        if let Some(deleted_at) = stored.deleted_at {
+            return self
+                .explain_records(offsets.len(), at, |chain| Some(chain.explain_deleted_topic(&key.0, deleted_at)));
         }
         // A deleted topic of the same name had the same offsets.
         let created = Change::TopicCreated(key.0.clone());

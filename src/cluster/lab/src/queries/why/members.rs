@@ -224,18 +224,18 @@ impl<'a> Chain<'a> {
             let Some((reader, progress)) = readers.iter().find_map(|it| Some((it, stored.readers.get(it)?))) else {
                 continue;
             };
-            if let Some(next) = progress.outstanding.within(progress.floor(0)..i64::MAX).first() {
+            if let Some(next) = flow.unprocessed(stored, Some(reader), 0).waiting.first() {
                 return self.explain_backlog(flow, reader, &key, next);
             }
             has_skipped |= progress.start > 0
                 || progress.jumps.last().is_some_and(|jump| jump.from.is_none() && jump.commit.is_none());
             has_resumed |= progress.commit.is_some_and(|commit| commit.offset > 0);
         }
-        let has_read = self.lab.activity.records_of(pid) > 0;
+        let has_read = self.lab.ledger().fetched_by(pid) > 0;
         let others = self
             .consumers_of(group)
             .into_iter()
-            .filter(|other| *other != pid && self.lab.activity.records_of(*other) > 0);
+            .filter(|other| *other != pid && self.lab.ledger().fetched_by(*other) > 0);
         let policy = self.lab.consumer_setting(pid, "auto.offset.reset").unwrap_or_default();
         Some(if !has_read && has_skipped && (policy == "latest" || is_by_duration(policy)) {
             self.verdict_for(pid, Diagnosis::StartedAtEnd).detail(msg!(cause_reset_policy, policy))

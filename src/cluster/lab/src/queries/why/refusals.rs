@@ -208,7 +208,7 @@ impl Chain<'_> {
 
     pub(super) fn explain_aborts(&mut self, topic: &str, reader: Option<&Reader>) {
         let Some(flow) = self.lab.ledger().flow(topic) else { return };
-        let records = flow.partitions.values().map(|stored| stored.aborted.len()).sum();
+        let records = flow.aborted();
         match reader.and_then(|reader| flow.readers.get(reader)) {
             _ if records == 0 => {}
             Some(state) if !state.reads_committed => {

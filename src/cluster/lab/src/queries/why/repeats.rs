@@ -18,8 +18,8 @@ impl Chain<'_> {
     pub(super) fn explain_repeats(&mut self, topic: &str, reader: Option<&Reader>) {
         let (Some(flow), now) = (self.lab.ledger().flow(topic), self.lab.now()) else { return };
         let mut unexplained = self.lab.count(topic, reader).map_or(0, |row| row.counts[ottla_view::CountKind::Twice]);
-        for (partition, stored) in &flow.partitions {
-            let key = (topic.to_owned(), *partition);
+        for (partition, stored) in flow.logs() {
+            let key = (topic.to_owned(), partition);
             for (repeat, offsets) in
                 reader.and_then(|reader| stored.readers.get(reader)).iter().flat_map(|it| &it.repeats)
             {

@@ -4,6 +4,7 @@ use super::{
     Guarantee, InputRecord, RecordKind,
     effects::{Effect, Effects, Part},
 };
+use crate::observers::delivery::Delivery;
 use ottla_view::Violation;
 
 /// A guarantee that does not hold.
@@ -35,8 +36,9 @@ impl<'a> Checker<'a> {
         self.effects.output.iter().filter(move |effect| effect.record == record)
     }
 
-    fn is_output(self, record: usize) -> bool {
-        self.outputs(record).next().is_some()
+    /// Compares a record's effects in the output with the one that a valid record has.
+    fn delivery(self, record: usize) -> Delivery {
+        Delivery::of(self.outputs(record).count(), 1..=1)
     }
 
     pub(super) fn is_dead_lettered(self, record: usize) -> bool {
@@ -74,13 +76,15 @@ impl<'a> Checker<'a> {
         let is_excused = self.accepts_reports && self.effects.reported.contains(&record);
         match (violation, self.records[record].kind) {
             (Violation::Lost, RecordKind::Valid) => {
-                !(self.is_output(record) || self.is_dead_lettered(record) || is_excused)
+                self.delivery(record) == Delivery::Missing && !self.is_dead_lettered(record) && !is_excused
             }
-            (Violation::Duplicated, RecordKind::Valid) => self.outputs(record).count() > 1,
+            (Violation::Duplicated, RecordKind::Valid) => self.delivery(record) == Delivery::Repeated,
             (Violation::Reordered, RecordKind::Valid) => self.overtaken_by(record).is_some(),
             (Violation::NotDeadLettered, RecordKind::Poison) => !self.is_dead_lettered(record),
             (Violation::Unexpected, RecordKind::Valid) => self.is_dead_lettered(record),
-            (Violation::Unexpected, RecordKind::Poison | RecordKind::Filtered) => self.is_output(record),
+            (Violation::Unexpected, RecordKind::Poison | RecordKind::Filtered) => {
+                self.delivery(record) != Delivery::Missing
+            }
             (Violation::Altered, _) => self.altered_part(record).is_some(),
             _ => false,
         }

@@ -3,8 +3,8 @@
 use super::{Figure, FigureCell, FigureInput, FigureRow, MAX_COLUMNS, Tone, count};
 use crate::messages::msg;
 use ottla_collections::OrderedSet;
-use ottla_lab::Behavior;
-use ottla_view::{NodeState, PartitionRow};
+use ottla_lab::{Behavior, Delivery};
+use ottla_view::{CountKind, NodeState, PartitionRow};
 use ottla_world::Time;
 
 /// The producer's result for each of the records with the values 1 to `count`, and the replicas that have them.
@@ -17,11 +17,9 @@ pub(super) fn replicas(input: FigureInput<'_>) -> Option<Figure> {
     })?;
     let response = |column| response(input, producer, has_exited, column);
     let responses = FigureRow::new(input.actor(0), (0..input.count).map(response));
-    let is_lost = |column: u32| {
-        let is_in_leader = partition.leader.is_none_or(|leader| has_record(input, leader, column));
-        responses.cells[column as usize].tone == Tone::Success && !is_in_leader
-    };
-    let lost: Vec<u32> = (0..input.count).filter(|column| is_lost(*column)).collect();
+    let lost = input.facts.lab.counted_records(input.name, None, CountKind::Lost);
+    let is_lost = |column: &u32| lost.iter().any(|record| record.value == Some((column + 1).to_string()));
+    let lost = Vec::from_iter((0..input.count).filter(is_lost));
     let sent_before = |at: Time| {
         let sent = producer.sent.iter().filter(|record| record.at <= at);
         OrderedSet::from_iter(sent.map(|record| &record.value)).len() as u32
@@ -102,14 +100,13 @@ pub(super) fn deliveries(input: FigureInput<'_>) -> Option<Figure> {
         let entries = Vec::from_iter(ledger.entries().iter().filter(|entry| entry.record == source));
         let is_ignored = entries.first().is_some_and(|entry| ledger.ignored().contains_key(&entry.order));
         let cell = |tone| FigureCell::column(column, tone, msg!(experiment_times, count = entries.len()));
-        match entries
-            .first()
-            .map_or(0, |entry| input.facts.ledger.times_processed(&entry.by, (input.name, 0), column.into()))
-        {
-            0 => cell(Tone::Harm).with_note(msg!(experiment_lost)),
-            1 if is_ignored => cell(Tone::Solid).with_note(msg!(experiment_ignored)),
-            1 => cell(Tone::Solid),
-            _ => cell(Tone::Duplicate).with_note(msg!(experiment_duplicate)),
+        let delivery =
+            entries.first().map(|entry| input.facts.ledger.delivery(&entry.by, (input.name, 0), column.into()));
+        match delivery.unwrap_or(Delivery::Missing) {
+            Delivery::Missing => cell(Tone::Harm).with_note(msg!(experiment_lost)),
+            Delivery::Complete if is_ignored => cell(Tone::Solid).with_note(msg!(experiment_ignored)),
+            Delivery::Complete => cell(Tone::Solid),
+            Delivery::Repeated => cell(Tone::Duplicate).with_note(msg!(experiment_duplicate)),
         }
     };
     let charged = FigureRow::new(msg!(experiment_ledger), (0..length).map(charges));

@@ -107,22 +107,22 @@ pub(super) fn keys(input: FigureInput<'_>) -> Option<Figure> {
 
 /// Some records of the first partition, framed by batch.
 pub(super) fn batches(input: FigureInput<'_>) -> Option<Figure> {
-    let batches = input.facts.activity.acknowledged().get(&(input.name.to_owned(), 0))?;
+    let batches = Vec::from_iter(input.facts.ledger.acknowledged_in(input.name, 0).map(|batch| batch.records as u32));
     let mut row = FigureRow::new(input.actor(0), []);
     let mut length = 0;
     // The first batches also hold what the producer buffered while it connected.
-    for (batch, tone) in batches[batches.len() / 2..].iter().zip([Tone::Solid, Tone::Faded].into_iter().cycle()) {
+    for (records, tone) in batches[batches.len() / 2..].iter().zip([Tone::Solid, Tone::Faded].into_iter().cycle()) {
         let tile = |column| FigureCell { actor: Some(input.actor(0)), ..FigureCell::column(column, tone, "") };
         if length < MAX_COLUMNS {
-            row.frames.push((length, length + batch.records));
-            row.cells.extend((length..MAX_COLUMNS.min(length + batch.records)).map(tile));
+            row.frames.push((length, length + records));
+            row.cells.extend((length..MAX_COLUMNS.min(length + records)).map(tile));
             length = row.cells.len() as u32;
         }
     }
     let latencies =
         Vec::from_iter(input.acknowledged().map(|observed| input.wall_ms(observed.at) - observed.timestamp_ms));
     let mean = |sum: i64, count: usize| (2 * sum + count as i64).checked_div(2 * count as i64);
-    let records = batches.iter().map(|batch| i64::from(batch.records)).sum();
+    let records = batches.iter().copied().map(i64::from).sum();
     Some(Figure {
         caption: msg!(experiment_batches, count = length),
         totals: vec![

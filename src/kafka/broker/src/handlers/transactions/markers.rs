@@ -2,6 +2,7 @@
 //! abort`. A marker is acknowledged once all in-sync replicas have it.
 
 use crate::{
+    AppendedBatch, BatchContent,
     connections::RequestId,
     node::Broker,
     replica::TopicIdPartition,
@@ -108,6 +109,14 @@ impl Broker {
         let required = self.replicas.append_from(cx, topic_partition, batch, (origin, Verification::Off))?;
         if topic == super::OFFSETS_TOPIC {
             self.groups.end_transaction(index, marker.producer_id.0, committed);
+        } else if let Some(partition) = self.replicas.partitions.get(&topic_partition) {
+            cx.note(AppendedBatch {
+                partition: partition.name(),
+                topic_id: topic_partition.0,
+                leader_epoch: partition.state.leader_epoch,
+                offsets: required - 1..required,
+                content: BatchContent::Marker { producer_id: marker.producer_id.0, committed },
+            });
         }
         Ok((topic_partition, required))
     }

@@ -45,7 +45,7 @@ fn producer_internals(cx: &SceneContext<'_>, client: &ClientCard, producer: &Pro
                 if let Some(actor_view) = cx.actor_of(client.pid) {
                     <span class="writer-settings">{ settings::of_actor(cx, actor_view) }{ settings::last_error(cx, actor_view) }</span>
                 }
-                <span class="told">{ strings::completed(&abbreviate(client.records), Some(producer.acks)) }</span>{ rejection(cx, client) }
+                <span class="told">{ strings::completed(&abbreviate(client.produced), Some(producer.acks)) }</span>{ rejection(cx, client) }
             </header>
             <div class="stations">
                 { section(1, msg!(diagram_application), producer.blocked > 0, "mark:full", html! { <p>{ if producer.blocked > 0 { msg!(diagram_send_blocked) } else { msg!(diagram_send_running) } }</p> }) }

@@ -99,7 +99,7 @@ pub(super) fn producer_card(cx: &SceneContext<'_>, client: &ClientCard) -> Html 
                     <span class="acks"><code>{ strings::acks(producer.acks) }</code><span class="aside">{ " " }{ strings::acks_description(producer.acks) }</span></span>
                 }
                 <span class="program-counts">
-                    <span class="told">{ strings::completed(&abbreviate(client.records), client.producer.as_ref().map(|producer| producer.acks)) }</span>
+                    <span class="told">{ strings::completed(&abbreviate(client.produced), client.producer.as_ref().map(|producer| producer.acks)) }</span>
                     if pending > 0 { <span class="waits">{ msg!(diagram_waiting, count = abbreviate(pending)) }</span> }
                 </span>
             }
@@ -173,7 +173,7 @@ pub(super) fn consumer_card(cx: &SceneContext<'_>, client: &ClientCard, topic: O
                 { real_clients::identity(client, real) }{ real_clients::assignment(client, topic) }
             } else {
                 <span class="reads">{ assignment(cx, client, topic) }</span>
-                if is_standalone(client.group.as_deref()) { <span class="aside">{ msg!(diagram_consumed, count = abbreviate(client.records)) }</span> }
+                if is_standalone(client.group.as_deref()) { <span class="aside">{ msg!(diagram_consumed, count = abbreviate(client.records.saturating_sub(client.produced))) }</span> }
             }
             { suspension(cx, client) }{ fetch_sources(cx, client, topic) }
         </button>

@@ -23,6 +23,7 @@ pub(super) struct ClientName {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Connection {
+    pub(super) id: ottla_world::ConnectionId,
     pub(super) node: i32,
     pub(super) name: ClientName,
     /// The producer and the group member that used it last.
@@ -42,8 +43,8 @@ pub(super) enum Pending {
 }
 
 impl Connection {
-    pub(super) fn new(node: i32) -> Connection {
-        Connection { node, ..Connection::default() }
+    pub(super) fn new(id: ottla_world::ConnectionId, node: i32) -> Connection {
+        Connection { id, node, ..Connection::default() }
     }
 }
 
@@ -71,7 +72,7 @@ impl Outside {
                 connection.name.software = format!("{} {}", r.client_software_name, r.client_software_version);
                 return None;
             }
-            RequestKind::Produce(r) => self.produce(activity, (at, image), connection, &r)?,
+            RequestKind::Produce(r) => self.produce(activity, (at, image), connection, (request.correlation_id, &r))?,
             RequestKind::Fetch(r) => {
                 self.report_skips(activity, (at, image), connection, &r);
                 connection.fetches.request(at, image, &r);

@@ -56,7 +56,9 @@ pub(super) fn observe(activity: &mut Activity, world: &World, cluster: &Cluster,
     let Some(mut outside) = activity.outside.take() else { return Vec::new() };
     match event {
         TraceEvent::Opened { connection, client, server, .. } if client.is_outside() => {
-            outside.connections.extend(cluster.kafka_server(*server).map(|node| (*connection, Connection::new(node))));
+            outside
+                .connections
+                .extend(cluster.kafka_server(*server).map(|node| (*connection, Connection::new(*connection, node))));
         }
         TraceEvent::Closed { connection, .. } => outside.close(*connection),
         TraceEvent::Delivered { at, connection: id, from, to, frame } if from.is_outside() || to.is_outside() => {

@@ -12,6 +12,7 @@ use crate::{
     },
 };
 use ottla_broker::DuplicateBatch;
+use ottla_client::flow::RequestRef;
 use ottla_controller::MetadataImage;
 use ottla_records::BatchHeader;
 use ottla_view::{EventKind, live::Tone};
@@ -43,12 +44,13 @@ pub(super) struct SentBatch {
     topic_partition: PartitionKey,
     topic_id: Uuid,
     header: BatchHeader,
+    request: RequestRef,
     /// Whether the broker discarded it as a supposed retry of another producer's batch.
     is_discarded: bool,
 }
 
 /// The batches of a request, one for each partition.
-fn batches(image: &MetadataImage, request: &ProduceRequest) -> Vec<SentBatch> {
+fn batches(image: &MetadataImage, request: &ProduceRequest, id: RequestRef) -> Vec<SentBatch> {
     let partitions =
         request.topic_data.iter().flat_map(|topic| topic.partition_data.iter().map(move |row| (topic, row)));
     let batches = partitions.filter_map(|(topic, row)| {
@@ -59,6 +61,7 @@ fn batches(image: &MetadataImage, request: &ProduceRequest) -> Vec<SentBatch> {
             topic_partition: (name.to_owned(), row.index),
             topic_id: topic.topic_id,
             header,
+            request: id,
             is_discarded: false,
         })
     });
@@ -92,9 +95,9 @@ impl Outside {
         activity: &mut Activity,
         (at, image): (Time, &MetadataImage),
         connection: &mut Connection,
-        request: &ProduceRequest,
+        (correlation_id, request): (i32, &ProduceRequest),
     ) -> Option<Pending> {
-        let (batches, acks) = (batches(image, request), request.acks);
+        let (batches, acks) = (batches(image, request, (connection.id, correlation_id)), request.acks);
         let first = batches.first()?.header;
         let id = (first.producer_id >= 0).then_some((first.producer_id, first.producer_epoch));
         let pid =
@@ -105,7 +108,7 @@ impl Outside {
             Producer { name: connection.name.clone(), transactional_id, acks, ..Producer::default() }
         });
         (producer.id, producer.connected_at) = (id, at);
-        for SentBatch { topic_partition, header, .. } in &batches {
+        for SentBatch { topic_partition, header, request, .. } in &batches {
             if !producer.topics.contains(&topic_partition.0) {
                 producer.topics.retain(|topic| image.topic(topic).is_some());
                 producer.topics.insert(topic_partition.0.clone());
@@ -115,16 +118,10 @@ impl Outside {
             let is_equal =
                 |other: &SentBatch| other.header.crc == header.crc && other.topic_partition == *topic_partition;
             let mut pending = connection.pending.iter();
-            if acks == 0 || pending.any(|(.., it)| matches!(it, Pending::Produce(_, sent) if sent.iter().any(is_equal)))
-            {
-                activity.ledger.expect_identical(topic_partition, header.crc);
-            }
-            activity.ledger.record_sent(
-                ProduceExchange { at, pid, node: Some(connection.node), acks },
-                (&topic_partition.0, topic_partition.1),
-                header,
-                None,
-            );
+            let is_awaited =
+                pending.any(|(.., it)| matches!(it, Pending::Produce(_, sent) if sent.iter().any(is_equal)));
+            let exchange = ProduceExchange { at, pid, node: Some(connection.node), acks, request: *request };
+            activity.ledger.arrived_from_outside(exchange, topic_partition.clone(), header, acks != 0 && !is_awaited);
             producer.records += if acks == 0 { u64::from(header.records_count.unsigned_abs()) } else { 0 };
         }
         (acks != 0).then_some(Pending::Produce(pid, batches))
@@ -138,8 +135,8 @@ impl Outside {
         response: &ProduceResponse,
     ) -> Option<()> {
         let producer = self.producers.get_mut(&pid)?;
-        let exchange = ProduceExchange { at, pid, node: Some(node), acks: producer.acks };
-        for SentBatch { topic_partition: (name, index), topic_id, header, is_discarded } in batches {
+        for SentBatch { topic_partition: (name, index), topic_id, header, request, is_discarded } in batches {
+            let exchange = ProduceExchange { at, pid, node: Some(node), acks: producer.acks, request: *request };
             let topics = response.responses.iter().filter(|topic| match topic_id.is_nil() {
                 true => topic.name.as_str() == name,
                 false => topic.topic_id == *topic_id,
@@ -152,7 +149,7 @@ impl Outside {
                 if *is_discarded {
                     activity.ledger.discarded(&(name.clone(), *index), header);
                 } else {
-                    activity.ledger.acknowledged(exchange, (name, *index), row.base_offset, header);
+                    activity.ledger.acknowledge(exchange, (name.clone(), *index), row.base_offset, header);
                 }
             }
         }

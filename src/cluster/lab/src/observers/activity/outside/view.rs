@@ -81,6 +81,7 @@ impl Outside {
             member: None,
             producer: None,
             records: 0,
+            produced: 0,
             writes: Vec::new(),
             reads: Vec::new(),
             reads_committed: false,
@@ -100,6 +101,7 @@ impl Outside {
                 transaction: producer.transactional_id.clone().map(|id| (id, String::new())),
                 ..ProducerRow::default()
             });
+            card.produced = producer.records;
             (card.records, card.writes) = (producer.records, producer.topics.iter().cloned().collect());
             card.refused = activity.latest_rejection(now, pid).map(|refused| refused.error.name().to_owned());
             (card, client)

@@ -36,9 +36,8 @@ impl Flow {
     pub(crate) fn sample(&self, at: Time, reader: &Reader) -> Sample {
         let in_producers = self.sends.senders.values().map(|sender| sender.buffered).sum();
         let mut sample = Sample { at, sent: self.sends.sent, processed: 0, waiting: in_producers };
-        for stored in self.partitions.values() {
-            let (unprocessed, floor) = self.unprocessed(stored, Some(reader), 0);
-            sample.waiting += unprocessed.within(floor..i64::MAX).len();
+        for (_, stored) in self.logs() {
+            sample.waiting += self.unprocessed(stored, Some(reader), 0).waiting.len();
             sample.processed += stored.readers.get(reader).map_or(0, |progress| progress.processed);
         }
         sample

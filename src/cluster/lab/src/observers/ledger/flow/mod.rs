@@ -1,19 +1,23 @@
 //! Follows a topic's records from `send` to each reader. [`ottla_view::CountKind`] defines the counts.
 
 mod backlog;
+mod logs;
 mod progress;
 mod sends;
 mod stored;
 
 pub(crate) use backlog::{Backlog, Sample};
+pub(crate) use logs::Unprocessed;
 pub(crate) use progress::{Commit, Jump, JumpKind, Progress, Repeat};
 pub(crate) use sends::{Failure, FailureKind, MAX_SAMPLES, samples_of};
 pub(crate) use stored::{Gone, Stored};
 
+use logs::DeletedTopic;
 use ottla_client::flow::{FlowFact, ReaderInfo};
 use ottla_collections::{OrderedMap, OrderedSet};
-use ottla_records::{Batch, BatchHeader, ControlType, Limits};
+use ottla_records::Batch;
 use ottla_view::{CountKind, CountRow, Counts, Reader};
+use ottla_wire::Uuid;
 use ottla_world::{Pid, Time};
 use sends::Sends;
 use std::sync::Arc;
@@ -65,7 +69,7 @@ pub(crate) struct ReaderState {
     pub(crate) reads_committed: bool,
     pub(crate) sees_processing: bool,
     /// How many partitions the topic had when the reader started.
-    pub(crate) first_partition_count: Option<usize>,
+    pub(super) first_partition_count: Option<usize>,
     /// Its running consumers.
     pub(crate) pids: OrderedSet<Pid>,
     meter: Meter,
@@ -76,6 +80,10 @@ pub(crate) struct ReaderState {
 pub(crate) struct Flow {
     pub(crate) sends: Sends,
     pub(crate) partitions: OrderedMap<i32, Arc<Stored>>,
+    /// The ID of the topic with these partitions, or nil before its first record.
+    pub(super) topic_id: Uuid,
+    /// The earlier topics with this name, oldest first.
+    deleted: Vec<DeletedTopic>,
     pub(crate) readers: OrderedMap<Reader, ReaderState>,
     meter: Meter,
     busy_until: Time,
@@ -85,13 +93,6 @@ pub(crate) struct Flow {
 impl Flow {
     pub(super) fn stored(&mut self, partition: i32) -> &mut Stored {
         Arc::make_mut(self.partitions.entry(partition).or_default())
-    }
-
-    /// Starts again for a deleted topic. Records that producers still hold may reach its successor.
-    pub(super) fn restart(&mut self) {
-        let senders = std::mem::take(self).sends.senders;
-        self.sends.sent = senders.values().map(|sender| sender.buffered).sum();
-        self.sends.senders = senders;
     }
 
     pub(super) fn observe(&mut self, at: Time, pid: Pid, fact: &FlowFact) {
@@ -105,10 +106,12 @@ impl Flow {
                     self.busy_until = at.plus_millis(BUSY_MS);
                 }
             }
-            FlowFact::Delivered { partition, count, age_ms, unconfirmed } => {
+            FlowFact::Dispatched { .. } => {}
+            FlowFact::Delivered { partition, request, count, age_ms, unconfirmed } => {
                 self.sends.longest_wait_ms = self.sends.longest_wait_ms.max(*age_ms);
                 let batch = unconfirmed.clone().and_then(|bytes| Batch::parse(bytes).ok());
-                self.sends.complete(pid, *count).unconfirmed.extend(batch.map(|it| (at, partition.partition, it)));
+                let unconfirmed = batch.map(|batch| (at, (partition.partition, *request), batch));
+                self.sends.complete(pid, *count).unconfirmed.extend(unconfirmed);
             }
             FlowFact::Failed { batch, records, error, .. } => {
                 let samples = records.iter().take(MAX_SAMPLES).map(|record| sends::sample(None, record)).collect();
@@ -119,22 +122,27 @@ impl Flow {
             FlowFact::Positioned { reader: info, partition, offset, origin } => {
                 let (reader, state) = self.join(pid, info);
                 state.backlog.samples.clear();
+                let is_new = state
+                    .first_partition_count
+                    .is_some_and(|count| partition.partition.unsigned_abs() as usize >= count);
+                self.move_on(&reader, partition.partition);
                 let progress = self.stored(partition.partition).progress(&reader, info.reads_committed);
+                progress.is_in_new_partition = is_new;
                 // Someone who only looks at a topic has not lost what came before.
-                if matches!(reader, Reader::Program(_)) && progress.cursor.is_none() {
+                if matches!(reader, Reader::Program(_)) && progress.cursor.is_none() && !progress.predates_topic {
                     progress.outstanding.remove(0..*offset);
                     progress.start = *offset;
                 }
                 progress.position(at, pid, *offset, *origin);
             }
-            FlowFact::Read { reader: info, partition, offsets, epoch, age_ms, handling } => {
+            FlowFact::Read { reader: info, partition, offsets, epoch, source, age_ms, handling } => {
                 let (reader, state) = self.join(pid, info);
                 state.meter.add(at, offsets.end.abs_diff(offsets.start));
-                let stored = self.stored(partition.partition);
+                let stored = self.read_from(&reader, partition.partition, *source);
                 let progress = stored.progress(&reader, info.reads_committed);
                 progress.advance(at, pid, offsets, *handling);
                 if handling.is_done() {
-                    let is_new = !progress.outstanding.within(offsets.start..offsets.start + 1).is_empty();
+                    let is_new = progress.outstanding.contains(offsets.start);
                     if is_new {
                         progress.longest_delay_ms = progress.longest_delay_ms.max(*age_ms);
                     }
@@ -176,7 +184,8 @@ impl Flow {
         let state = self.readers.get(&reader);
         let is_reset = state.is_none_or(|state| !state.pids.contains(&pid));
         let reads_committed = state.is_some_and(|state| state.reads_committed);
-        let commit = Commit { at, pid, offset, is_reset, is_used: false, is_one_short: false };
+        let commit =
+            Commit { at, pid, offset, is_reset, is_used: false, is_one_short: false, is_for_deleted_topic: false };
         match stage {
             // The coordinator may still reject this commit, so it starts no count for its group.
             CommitStage::Sent => {
@@ -199,94 +208,28 @@ impl Flow {
             self.readers.retain(|reader, state| matches!(reader, Reader::Group(_)) || !state.pids.is_empty());
         }
         self.readers.values_mut().for_each(|state| _ = state.pids.remove(&pid));
-        for stored in self.partitions.values_mut().map(Arc::make_mut) {
+        let deleted = self.deleted.iter_mut().flat_map(|topic| topic.partitions.values_mut());
+        for stored in self.partitions.values_mut().chain(deleted).map(Arc::make_mut) {
             stored.readers.retain(|reader, _| matches!(reader, Reader::Group(_)) || self.readers.contains_key(reader));
             stored.readers.values_mut().filter(|it| it.holder == Some(pid)).for_each(|it| it.holder_exited(at));
         }
     }
 
-    /// Adds a batch of the leader's log. `sent` has the `acks` of its request, and the offset of its first copy if it is another.
-    pub(super) fn appended(&mut self, partition: i32, batch: &Batch, sent: Option<(i16, Option<i64>)>) {
-        let (header, stored) = (&batch.header, self.stored(partition));
-        let Some(offsets) = stored.extend(header) else { return };
-        if header.is_control() {
-            let records = batch.records(&mut Limits::default()).unwrap_or_default();
-            let marker = records.first().map(|record| ControlType::parse_key(record.key.as_deref()));
-            self.end_transaction(partition, header, matches!(marker, Some(Ok(ControlType::Abort))));
-        } else if let Some((_, Some(original))) = sent {
-            stored.add_copy(offsets, original);
-        } else if stored.add(offsets, header) && sent.is_none_or(|(acks, _)| acks == 0) {
-            self.sends.confirm(partition, header, sent.is_none());
-        }
-    }
-
-    fn end_transaction(&mut self, partition: i32, marker: &BatchHeader, is_abort: bool) {
-        let stored = Arc::make_mut(self.partitions.entry(partition).or_default());
-        let Some(offsets) = stored.open.remove(&marker.producer_id).filter(|_| is_abort) else { return };
-        stored.aborted.add(&offsets);
-        for (reader, progress) in &mut stored.readers {
-            if self.readers.get(reader).is_some_and(|state| state.reads_committed) {
-                progress.outstanding = std::mem::take(&mut progress.outstanding).without(&offsets);
-            }
-        }
-    }
-
-    /// The partitions in which a marker is due.
-    pub(super) fn with_open_transactions(&self) -> impl Iterator<Item = i32> {
-        self.partitions.iter().filter(|(_, stored)| !stored.open.is_empty()).map(|(partition, _)| *partition)
-    }
-
-    /// Decides the fate of what a process sent before `until`. If it has exited, `stored` of its buffered records are in a log.
-    pub(super) fn settle(&mut self, now: Time, pid: Pid, until: Time, exited: Option<u64>) {
-        self.sends.give_up(pid, until);
-        let Some(stored) = exited else { return };
-        let records = self.sends.senders.remove(&pid).map_or(0, |sender| sender.buffered.saturating_sub(stored));
-        if records > 0 {
-            let (kind, samples) = (FailureKind::Buffered, Vec::new());
-            self.sends.fail(Failure { at: now, pid, partition: None, kind, records, samples });
-        }
-    }
-
-    /// The offsets of a partition that a reader has not processed, and the offset below which they are lost.
-    pub(crate) fn unprocessed(
-        &self,
-        stored: &Stored,
-        reader: Option<&Reader>,
-        log_start_offset: i64,
-    ) -> (super::Ranges, i64) {
-        let state = reader.and_then(|reader| self.readers.get(reader));
-        let (offsets, floor) = match (reader, reader.and_then(|reader| stored.readers.get(reader))) {
-            (_, Some(progress)) => (progress.outstanding.clone(), progress.floor(log_start_offset)),
-            (Some(Reader::Group(_)), None) => {
-                (stored.unread(state.is_some_and(|it| it.reads_committed)), log_start_offset)
-            }
-            _ => Default::default(),
-        };
-        (offsets.without(&stored.refused.within(0..floor)), floor)
-    }
-
-    /// The counts for a reader. `in_producers` is the number of buffered records that no log has.
-    pub(super) fn row(
-        &self,
-        now: Time,
-        reader: Option<&Reader>,
-        in_producers: u64,
-        log_start_offset: impl Fn(i32) -> i64,
-    ) -> CountRow {
+    /// The counts for a reader.
+    pub(super) fn row(&self, now: Time, reader: Option<&Reader>, log_start_offset: impl Fn(i32) -> i64) -> CountRow {
         let mut counts = Counts::default();
         counts[CountKind::Sent] = self.sends.sent;
-        counts[CountKind::Waiting] = in_producers + self.sends.unconfirmed();
+        counts[CountKind::Waiting] = self.sends.waiting();
+        counts[CountKind::Aborted] = self.aborted();
         for failure in &self.sends.failures {
             let is_refused = matches!(failure.kind, FailureKind::Refused(_));
             counts[if is_refused { CountKind::Refused } else { CountKind::Lost }] += failure.records;
         }
-        for (partition, stored) in &self.partitions {
-            let (unprocessed, floor) = self.unprocessed(stored, reader, log_start_offset(*partition));
-            let skipped = unprocessed.within(0..floor).len();
-            counts[CountKind::Aborted] += stored.aborted.len();
-            counts[CountKind::Waiting] += unprocessed.len() - skipped;
+        for (partition, stored) in self.logs() {
+            let Unprocessed { lost, waiting } = self.unprocessed(stored, reader, log_start_offset(partition));
+            counts[CountKind::Waiting] += waiting.len();
             counts[CountKind::Lost] +=
-                skipped + stored.gone.iter().map(|gone| gone.lost_for(reader).len()).sum::<u64>();
+                lost.len() + stored.gone.iter().map(|gone| gone.lost_for(reader).len()).sum::<u64>();
             if let Some(progress) = reader.and_then(|reader| stored.readers.get(reader)) {
                 counts[CountKind::Processed] += progress.processed;
                 counts[CountKind::Twice] += progress.repeated.len() + progress.truncated_repeats;

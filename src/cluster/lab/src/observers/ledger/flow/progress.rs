@@ -2,12 +2,12 @@
 //!
 //! It stores the offsets that the reader has not processed, so records that are processed once and in order take no memory.
 
-use crate::observers::ledger::Ranges;
+use crate::observers::ranges::Ranges;
 use ottla_client::flow::{Handling, Origin};
 use ottla_world::{Pid, Time};
 use std::ops::Range;
 
-/// Older jumps are forgotten, and with them the causes of what they skipped.
+/// Older changes of position are forgotten, and with them the causes of what they skipped.
 const MAX_JUMPS: usize = 64;
 /// Further repeats are counted, but not explained.
 const MAX_REPEATS: usize = 64;
@@ -23,6 +23,8 @@ pub(crate) struct Commit {
     pub(crate) is_used: bool,
     /// Whether each commit of this consumer has named a record that it had read, instead of the next one.
     pub(crate) is_one_short: bool,
+    /// Whether its offset is a position in a deleted topic with the same name.
+    pub(crate) is_for_deleted_topic: bool,
 }
 
 /// Why a reader did not continue at the next offset.
@@ -48,6 +50,8 @@ pub(crate) struct Jump {
     pub(crate) previous: Option<Pid>,
     /// The latest commit before the jump.
     pub(crate) commit: Option<Commit>,
+    /// Whether the reader took its position from a deleted topic with the same name, or lost it with that topic.
+    pub(crate) is_after_recreation: bool,
 }
 
 /// How records came to be processed again.
@@ -68,6 +72,13 @@ pub(crate) struct Progress {
     /// The stored records that the reader has not processed.
     pub(crate) outstanding: Ranges,
     pub(super) processed: u64,
+    pub(super) reads_committed: bool,
+    /// Whether the reader read a deleted topic with the same name, and has yet to read this one.
+    pub(super) predates_topic: bool,
+    /// In a deleted topic, the offset up to which the holder has fetched records that it may still process.
+    pub(super) held_until: i64,
+    /// Whether the partition was added after the reader had started.
+    pub(crate) is_in_new_partition: bool,
     /// The offset below which records do not count for the reader.
     pub(crate) start: i64,
     /// The offset at which the reader continues.
@@ -82,7 +93,10 @@ pub(crate) struct Progress {
     pub(super) unconfirmed: Option<Commit>,
     /// The latest commit that covered the last record of a consumer that then exited.
     pub(crate) last_before_exit: Option<Commit>,
+    /// The latest changes of its position.
     pub(crate) jumps: Vec<Jump>,
+    /// The records that it has passed while it was reading, by the latest jump of each kind.
+    pub(crate) passed: Vec<(Jump, Ranges)>,
     pub(crate) repeats: Vec<(Repeat, Ranges)>,
     pub(crate) repeated: Ranges,
     /// The number of repeated records that are no longer in the log.
@@ -103,19 +117,48 @@ impl Progress {
         self.holder.filter(|_| !self.has_holder_exited)
     }
 
-    /// The offset below which the reader processes nothing more. A running consumer may still hold deleted records.
-    pub(crate) fn floor(&self, log_start_offset: i64) -> i64 {
-        let cursor = self.cursor.unwrap_or(0);
-        if self.live_holder().is_some() { cursor } else { cursor.max(log_start_offset) }
+    /// The progress of the same reader in a topic that replaces this one. Its consumer continues there.
+    pub(super) fn successor(&self) -> Progress {
+        let Progress { reads_committed, holder, has_holder_exited, .. } = *self;
+        Progress { reads_committed, holder, has_holder_exited, predates_topic: true, ..Progress::default() }
+    }
+
+    /// The offsets that the reader can still get to, in a log with the offsets `log`.
+    pub(super) fn reachable(&self, log: Range<i64>, is_deleted: bool) -> Range<i64> {
+        // A position from a deleted topic is reset if this one is still too short for it.
+        let cursor = self.cursor.filter(|cursor| !self.predates_topic || *cursor <= log.end).unwrap_or(0);
+        match self.live_holder() {
+            _ if is_deleted => cursor..self.held_until.max(cursor),
+            // A running consumer may still hold records that retention has deleted.
+            Some(_) => cursor..i64::MAX,
+            None => cursor.max(log.start)..i64::MAX,
+        }
     }
 
     fn jump(&mut self, at: Time, kind: JumpKind, to: i64, pid: Option<Pid>) {
-        let from = self.cursor.replace(to);
-        if from.is_some_and(|from| to < from) || !self.outstanding.within(from.unwrap_or(0)..to).is_empty() {
+        let (from, commit) = (self.cursor.replace(to), self.commit);
+        let is_after_recreation = match (kind, commit.filter(|commit| commit.offset == to)) {
+            (JumpKind::Position(Origin::Committed), Some(commit)) => commit.is_for_deleted_topic,
+            (JumpKind::Position(Origin::Seek) | JumpKind::Dropped(_), _) => false,
+            (JumpKind::Gap, _) => self.predates_topic && from.is_none(),
+            (JumpKind::Position(_), _) => self.predates_topic,
+        };
+        let jump = Jump { at, kind, from, to, pid, previous: self.holder, commit, is_after_recreation };
+        let skipped = self.outstanding.within(from.unwrap_or(0)..to);
+        if !matches!(kind, JumpKind::Position(_)) && !is_after_recreation {
+            match self.passed.iter_mut().find(|(known, _)| known.kind == kind) {
+                _ if skipped.is_empty() => {}
+                Some((latest, offsets)) => {
+                    *latest = jump;
+                    offsets.add(&skipped);
+                }
+                None => self.passed.push((jump, skipped)),
+            }
+        } else if is_after_recreation || !skipped.is_empty() || from.is_some_and(|from| to < from) {
             if self.jumps.len() == MAX_JUMPS {
                 self.jumps.remove(0);
             }
-            self.jumps.push(Jump { at, kind, from, to, pid, previous: self.holder, commit: self.commit });
+            self.jumps.push(jump);
         }
     }
 
@@ -140,6 +183,8 @@ impl Progress {
         commit.is_one_short = self.cursor.is_some_and(|cursor| commit.offset < cursor)
             && earlier
                 .map_or(self.holder == Some(commit.pid) && commit.offset == self.holder_start, |it| it.is_one_short);
+        let is_repeated = self.commit.is_some_and(|it| it.is_for_deleted_topic && it.offset == commit.offset);
+        commit.is_for_deleted_topic = self.predates_topic && !commit.is_reset && (self.cursor.is_none() || is_repeated);
         self.commit = Some(commit);
         self.unconfirmed.take_if(|sent| sent.offset == commit.offset);
         if self.live_holder().is_none() {
@@ -149,7 +194,7 @@ impl Progress {
 
     /// Without a consumer, the group continues at its committed offset.
     pub(super) fn holder_exited(&mut self, at: Time) {
-        self.has_holder_exited = true;
+        (self.has_holder_exited, self.held_until) = (true, 0);
         let is_last = |commit: &Commit| Some(commit.pid) == self.holder && Some(commit.offset) == self.cursor;
         self.last_before_exit =
             self.commit.filter(is_last).filter(|it| it.offset > self.holder_start).or(self.last_before_exit);
@@ -170,10 +215,12 @@ impl Progress {
             self.intruder = Some(pid);
             return;
         }
+        if self.cursor.or(self.predates_topic.then_some(0)).is_some_and(|cursor| cursor < offsets.start) {
+            self.jump(at, JumpKind::Gap, offsets.start, Some(pid));
+        }
+        self.predates_topic = false;
         if !handling.is_done() {
             self.jump(at, JumpKind::Dropped(handling), offsets.end, Some(pid));
-        } else if self.cursor.is_some_and(|cursor| cursor < offsets.start) {
-            self.jump(at, JumpKind::Gap, offsets.start, Some(pid));
         }
         (self.cursor, self.holder) = (Some(offsets.end), Some(pid));
     }
@@ -203,6 +250,7 @@ impl Progress {
     /// Forgets the offsets from `end` on, which other records will get.
     pub(super) fn truncate(&mut self, end: i64) {
         self.outstanding.remove(end..i64::MAX);
+        self.passed.iter_mut().for_each(|(_, offsets)| drop(offsets.remove(end..i64::MAX)));
         self.truncated_repeats += self.repeated.remove(end..i64::MAX).len();
     }
 }

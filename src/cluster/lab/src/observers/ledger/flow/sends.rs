@@ -1,8 +1,12 @@
 //! A topic's records before they reach a log: those in producers, those that were refused, and those that vanished.
 
-use ottla_client::{JavaError, flow::KeyAndValue};
+use crate::observers::ledger::batches::{SendState, SentBatch, record_count};
+use ottla_client::{
+    JavaError,
+    flow::{KeyAndValue, RequestRef},
+};
 use ottla_collections::OrderedMap;
-use ottla_records::{Batch, BatchHeader, Limits};
+use ottla_records::{Batch, Limits};
 use ottla_view::CountedRecord;
 use ottla_world::{Pid, Time};
 use std::{collections::VecDeque, sync::Arc};
@@ -48,9 +52,18 @@ impl FailureKind {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Sender {
     /// The number of sends that have not completed.
-    pub(crate) buffered: u64,
-    /// The batches sent with `acks=0` that no log has yet, with their times and partitions.
-    pub(super) unconfirmed: VecDeque<(Time, i32, Batch)>,
+    pub(super) buffered: u64,
+    /// How many of them the leader's log has.
+    pub(super) stored: u64,
+    /// The batches sent with `acks=0` that no log has yet, with their times, partitions and requests.
+    pub(super) unconfirmed: VecDeque<(Time, (i32, Option<RequestRef>), Batch)>,
+}
+
+impl Sender {
+    /// The number of records that only the producer has.
+    pub(crate) fn unstored(&self) -> u64 {
+        self.buffered.saturating_sub(self.stored)
+    }
 }
 
 #[derive(Clone, Debug, Default)]
@@ -84,32 +97,44 @@ impl Sends {
         }
     }
 
-    /// A log has a batch that was sent with `acks=0`. If the broker rewrote the batch, only its size is the same.
-    pub(super) fn confirm(&mut self, partition: i32, header: &BatchHeader, is_rewritten: bool) {
-        let is_same = |(_, index, batch): &(Time, i32, Batch)| {
-            let has_size = batch.header.records_count == header.records_count;
-            *index == partition && has_size && (is_rewritten || batch.header.crc == header.crc)
-        };
-        for sender in self.senders.values_mut() {
-            if let Some(index) = sender.unconfirmed.iter().position(is_same) {
-                sender.unconfirmed.remove(index);
-                return;
-            }
+    /// A log no longer has a batch whose send is open, or that send has completed.
+    pub(super) fn unstore(&mut self, sent: &SentBatch) {
+        if let Some(sender) = self.senders.get_mut(&sent.pid) {
+            sender.stored = sender.stored.saturating_sub(sent.records);
         }
-        // The broker held it for so long that it was taken for lost.
-        let is_unconfirmed = |failure: &&mut Arc<Failure>| matches!(failure.kind, FailureKind::Unconfirmed(_));
-        if let Some(failure) =
-            self.failures.iter_mut().rfind(is_unconfirmed).filter(|_| !is_rewritten).map(Arc::make_mut)
-        {
-            failure.records = failure.records.saturating_sub(header.records_count.unsigned_abs().into());
+    }
+
+    /// A log has the batch of a request with `acks=0`. Returns whether the batch was still expected.
+    pub(super) fn confirm(&mut self, partition: i32, request: Option<RequestRef>) -> bool {
+        self.senders.values_mut().any(|sender| {
+            let index = sender.unconfirmed.iter().position(|(_, id, _)| *id == (partition, request));
+            index.and_then(|index| sender.unconfirmed.remove(index)).is_some()
+        })
+    }
+
+    /// A broker has held a batch for so long that it was taken for lost.
+    pub(super) fn recover(&mut self, sent: &SentBatch) {
+        let kind = if sent.state == SendState::Abandoned { FailureKind::Buffered } else { FailureKind::Unconfirmed(0) };
+        let failures = self.failures.iter_mut().filter(|it| it.kind.is_like(&kind) && it.records >= sent.records);
+        if let Some(failure) = failures.max_by_key(|failure| failure.pid == sent.pid).map(Arc::make_mut) {
+            failure.records -= sent.records;
             failure.samples.clear();
         }
     }
 
+    /// Counts what only an ended process had as lost.
+    pub(in crate::observers::ledger) fn abandon(&mut self, at: Time, pid: Pid) {
+        self.give_up(pid, Time::MAX);
+        let records = self.senders.remove(&pid).map_or(0, |sender| sender.unstored());
+        if records > 0 {
+            self.fail(Failure { at, pid, partition: None, kind: FailureKind::Buffered, records, samples: Vec::new() });
+        }
+    }
+
     /// Counts the batches that a process sent with `acks=0` before `until` as lost.
-    pub(super) fn give_up(&mut self, pid: Pid, until: Time) {
+    pub(in crate::observers::ledger) fn give_up(&mut self, pid: Pid, until: Time) {
         let next = |sends: &mut Sends| sends.senders.get_mut(&pid)?.unconfirmed.pop_front_if(|(at, ..)| *at < until);
-        while let Some((at, partition, batch)) = next(self) {
+        while let Some((at, (partition, _), batch)) = next(self) {
             let samples = Vec::from_iter(samples_of(&batch, None));
             let (partition, records) = (Some(partition), samples.len() as u64);
             self.fail(Failure {
@@ -123,9 +148,11 @@ impl Sends {
         }
     }
 
-    pub(super) fn unconfirmed(&self) -> u64 {
+    /// The number of records that are on their way to a log.
+    pub(super) fn waiting(&self) -> u64 {
         let batches = self.senders.values().flat_map(|sender| &sender.unconfirmed);
-        batches.map(|(.., batch)| u64::from(batch.header.records_count.unsigned_abs())).sum()
+        let unconfirmed = batches.map(|(.., batch)| record_count(&batch.header));
+        unconfirmed.chain(self.senders.values().map(Sender::unstored)).sum()
     }
 }
 

@@ -1,12 +1,15 @@
 //! The records in one partition's log, those that a new leader lacked, and each reader's progress through them.
 
-use super::{MAX_SAMPLES, Progress};
-use crate::observers::ledger::{EntryDetails, Ranges};
+use super::{MAX_SAMPLES, Progress, samples_of};
+use crate::observers::{
+    ledger::{EntryDetails, batches::SentBatch},
+    ranges::Ranges,
+};
+use ottla_broker::BatchContent;
 use ottla_client::flow::Handling;
 use ottla_collections::OrderedMap;
-use ottla_records::BatchHeader;
 use ottla_view::{CountedRecord, Reader};
-use ottla_world::Pid;
+use ottla_world::{Pid, Time};
 use std::{ops::Range, sync::Arc};
 
 /// Records that a leader had, and a later one does not.
@@ -22,6 +25,16 @@ pub(crate) struct Gone {
 }
 
 impl Gone {
+    pub(in crate::observers::ledger) fn of_batch(
+        sent: &SentBatch,
+        partition: i32,
+        (base, epoch): (i64, i32),
+        details: EntryDetails,
+    ) -> Gone {
+        let samples = sent.contents.iter().flat_map(|batch| samples_of(batch, Some((partition, base)))).collect();
+        Gone { offsets: sent.offsets_at(base).into(), epoch, details, samples, processed: OrderedMap::new() }
+    }
+
     pub(crate) fn lost_for(&self, reader: Option<&Reader>) -> Ranges {
         let processed = reader.and_then(|reader| self.processed.get(reader));
         self.offsets.clone().without(processed.unwrap_or(&Ranges::default()))
@@ -33,56 +46,52 @@ pub(crate) struct Stored {
     /// The offsets of the records, without transaction markers and second copies.
     pub(crate) records: Ranges,
     pub(crate) aborted: Ranges,
-    /// The records that are stored although their producer reported an error.
-    pub(in crate::observers::ledger) refused: Ranges,
+    /// The number of aborted records that the log no longer has.
+    pub(super) truncated_aborts: u64,
+    /// The records that are not lost if a reader skips them: their producer has reported an error, or sends them again.
+    pub(super) excused: Ranges,
     /// The records of each producer ID's open transaction.
     pub(super) open: OrderedMap<i64, Ranges>,
     /// The offsets of each batch that a retry has stored again, with the first offset of the original.
     copies: Vec<(Range<i64>, i64)>,
-    /// The offsets of each leader epoch.
-    pub(in crate::observers::ledger) epochs: Vec<(i32, Range<i64>)>,
+    /// When its topic was deleted.
+    pub(crate) deleted_at: Option<Time>,
     pub(crate) gone: Vec<Arc<Gone>>,
     pub(crate) readers: OrderedMap<Reader, Progress>,
 }
 
 impl Stored {
-    /// The offset after the last batch that is known.
-    pub(crate) fn end(&self) -> i64 {
-        self.epochs.last().map_or(0, |(_, offsets)| offsets.end)
-    }
-
-    /// Extends the known log by a batch, and returns the batch's offsets unless it was known.
-    pub(super) fn extend(&mut self, header: &BatchHeader) -> Option<Range<i64>> {
-        let offsets = Some(header.base_offset..header.next_offset()).filter(|new| new.start >= self.end())?;
-        match self.epochs.last_mut() {
-            Some((epoch, known)) if *epoch == header.partition_leader_epoch => known.end = offsets.end,
-            _ => self.epochs.push((header.partition_leader_epoch, offsets.clone())),
-        }
-        Some(offsets)
-    }
-
-    pub(super) fn add_copy(&mut self, offsets: Range<i64>, original: i64) {
+    pub(in crate::observers::ledger) fn add_copy(&mut self, offsets: Range<i64>, original: i64) {
         self.copies.push((offsets, original));
     }
 
-    /// Adds records, and returns whether they are new. They are not if an earlier leader returns with records that were gone.
-    pub(super) fn add(&mut self, offsets: Range<i64>, header: &BatchHeader) -> bool {
-        self.records.insert(offsets.clone());
-        if header.is_transactional() {
-            self.open.entry(header.producer_id).or_default().insert(offsets.clone());
+    /// Adds a batch of a leader epoch. An earlier leader can return with records that were gone.
+    pub(super) fn add(&mut self, (epoch, offsets): (i32, Range<i64>), content: BatchContent) {
+        match content {
+            BatchContent::Marker { producer_id, committed } => return self.end_transaction(producer_id, committed),
+            BatchContent::Records { transaction: Some(id), .. } => {
+                self.open.entry(id).or_default().insert(offsets.clone())
+            }
+            BatchContent::Records { .. } => {}
         }
+        self.records.insert(offsets.clone());
         self.readers.values_mut().for_each(|progress| progress.outstanding.insert(offsets.clone()));
-        let has_them = |gone: &&mut Arc<Gone>| {
-            gone.epoch == header.partition_leader_epoch && !gone.offsets.within(offsets.clone()).is_empty()
-        };
-        let Some(gone) = self.gone.iter_mut().find(has_them).map(Arc::make_mut) else { return true };
+        let has_them = |gone: &&mut Arc<Gone>| gone.epoch == epoch && gone.offsets.contains(offsets.start);
+        let Some(gone) = self.gone.iter_mut().find(has_them).map(Arc::make_mut) else { return };
         gone.offsets.remove(offsets.clone());
         for (reader, processed) in &mut gone.processed {
             if let Some(progress) = self.readers.get_mut(reader) {
                 processed.remove(offsets.clone()).iter().for_each(|range| drop(progress.outstanding.remove(range)));
             }
         }
-        false
+    }
+
+    fn end_transaction(&mut self, producer_id: i64, committed: bool) {
+        let Some(offsets) = self.open.remove(&producer_id).filter(|_| !committed) else { return };
+        self.aborted.add(&offsets);
+        for progress in self.readers.values_mut().filter(|progress| progress.reads_committed) {
+            progress.outstanding = std::mem::take(&mut progress.outstanding).without(&offsets);
+        }
     }
 
     /// Adds records to those that are gone. If the known log has them, `is_known` says so, and readers may have processed them.
@@ -108,16 +117,13 @@ impl Stored {
     }
 
     /// Forgets the log from `end` on.
-    pub(in crate::observers::ledger) fn truncate(&mut self, end: i64) {
-        for offsets in
-            [&mut self.records, &mut self.aborted, &mut self.refused].into_iter().chain(self.open.values_mut())
-        {
+    pub(super) fn truncate(&mut self, end: i64) {
+        self.truncated_aborts += self.aborted.remove(end..i64::MAX).len();
+        for offsets in [&mut self.records, &mut self.excused].into_iter().chain(self.open.values_mut()) {
             offsets.remove(end..i64::MAX);
         }
         self.open.retain(|_, offsets| !offsets.is_empty());
         self.copies.retain(|(offsets, _)| offsets.start < end);
-        self.epochs.retain(|(_, offsets)| offsets.start < end);
-        self.epochs.iter_mut().for_each(|(_, offsets)| offsets.end = offsets.end.min(end));
         self.readers.values_mut().for_each(|progress| progress.truncate(end));
     }
 
@@ -130,7 +136,9 @@ impl Stored {
         if !self.readers.contains_key(reader) {
             self.readers.insert(reader.clone(), Progress::new(self.unread(reads_committed)));
         }
-        self.readers.get_mut(reader).expect("the reader was just added")
+        let progress = self.readers.get_mut(reader).expect("the reader was just added");
+        progress.reads_committed = reads_committed;
+        progress
     }
 
     /// Counts the records that a consumer had fetched before they were gone. Returns the offsets that the log still has.
@@ -140,7 +148,9 @@ impl Stored {
             let Some(first) = gone.offsets.within(offsets.clone()).first() else { continue };
             end = end.min(first);
             let new = gone.lost_for(Some(reader)).within(offsets.clone());
-            self.readers.get_mut(reader).into_iter().for_each(|progress| progress.processed += new.len());
+            if let Some(progress) = self.readers.get_mut(reader) {
+                progress.processed += new.len();
+            }
             Arc::make_mut(gone).processed.entry(reader.clone()).or_default().add(&new);
         }
         offsets.start..end

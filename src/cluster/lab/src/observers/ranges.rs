@@ -1,4 +1,4 @@
-//! A set of offsets, stored as ranges.
+//! A set of offsets or sequence numbers, stored as ranges.
 
 use std::ops::Range;
 
@@ -22,6 +22,22 @@ impl Ranges {
 
     pub(crate) fn first(&self) -> Option<i64> {
         self.0.first().map(|range| range.start)
+    }
+
+    /// The offset after the last one, or 0.
+    pub(crate) fn end(&self) -> i64 {
+        self.0.last().map_or(0, |range| range.end)
+    }
+
+    pub(crate) fn contains(&self, offset: i64) -> bool {
+        !self.overlapping(&(offset..offset.saturating_add(1))).is_empty()
+    }
+
+    /// Inserts offsets, and returns those that were not in the set.
+    pub(crate) fn insert_new(&mut self, offsets: Range<i64>) -> Ranges {
+        let new = Ranges::from(offsets.clone()).without(&self.within(offsets.clone()));
+        self.insert(offsets);
+        new
     }
 
     pub(crate) fn insert(&mut self, mut new: Range<i64>) {
@@ -62,8 +78,16 @@ impl Ranges {
         removed
     }
 
+    /// Removes the offsets of `other`, and returns those that the set had.
+    pub(crate) fn take(&mut self, other: &Ranges) -> Ranges {
+        let taken = Ranges(other.iter().flat_map(|range| self.within(range).0).collect());
+        *self = std::mem::take(self).without(other);
+        taken
+    }
+
     pub(crate) fn without(mut self, other: &Ranges) -> Ranges {
-        other.iter().for_each(|range| drop(self.remove(range)));
+        // From the end, so that a removal moves few ranges.
+        other.iter().rev().for_each(|range| drop(self.remove(range)));
         self
     }
 }
@@ -86,12 +110,14 @@ mod tests {
             let start = rng.below(60) as i64;
             let range = start..start + rng.below(6) as i64;
             if rng.below(2) == 0 {
-                ranges.insert(range.clone());
-                set.extend(range);
+                assert!(
+                    ranges.insert_new(range.clone()).iter().flatten().eq(range.filter(|offset| set.insert(*offset)))
+                );
             } else {
                 assert!(ranges.remove(range.clone()).iter().flatten().eq(range.filter(|offset| set.remove(offset))));
             }
             assert!(ranges.iter().flatten().eq(set.iter().copied()) && ranges.len() == set.len() as u64);
+            assert_eq!(ranges.contains(start), set.contains(&start));
             assert!(ranges.0.windows(2).all(|pair| pair[0].end < pair[1].start));
         }
     }
