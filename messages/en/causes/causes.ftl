@@ -162,7 +162,7 @@ throttled = A quota makes the brokers delay this client.
 fix-throttled = Check the quotas with kafka-configs.sh. Clients with the same client.id share one.
 no-coordinator = The group has no coordinator, because its partition of __consumer_offsets has no leader.
 fix-no-coordinator = Restart a broker that has a replica of that partition. With three replicas, __consumer_offsets survives a broker failure.
-no-offsets-topic = The group has no coordinator, because too few brokers are running to create __consumer_offsets.
+no-offsets-topic = The group has no coordinator, because the cluster has too few brokers to create __consumer_offsets.
 fix-no-offsets-topic = Start as many brokers as offsets.topic.replication.factor. A cluster with one broker needs the value 1.
 
 ## Consumers that get no records

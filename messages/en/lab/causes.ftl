@@ -43,6 +43,7 @@ cause-min-isr-hides = With { $isr } of { $needed }, its high watermark does not 
 cause-only-replica = It has only one replica.
 cause-on-its-way = No more than about a second's work is waiting.
 cause-in-producer = The producer is collecting a batch, or its request is on its way.
+cause-connecting = The producer is still connecting to the cluster.
 cause-next-commit = These records have been read, and the next commit will cover them.
 cause-caught-up = The consumer has read its partitions to the end.
 cause-trend = In the last { $seconds } s, { $sent } records arrived and the group processed { $processed }.

@@ -66,7 +66,8 @@ fn steps(case: &[&str], is_twin: bool) -> Vec<String> {
 fn causes(steps: &[String]) -> Vec<Finding> {
     let settings = steps.iter().filter_map(|step| step.strip_prefix("set ")?.split_once('='));
     let settings = settings.map(|(key, value)| (key.to_owned(), value.to_owned())).collect();
-    let mut lab = Lab::new(LabConfig { settings, ..LabConfig::default() }).unwrap();
+    let controllers = steps.iter().find_map(|step| step.strip_prefix("controllers ")?.parse().ok()).unwrap_or(3);
+    let mut lab = Lab::new(LabConfig { settings, controllers, ..LabConfig::default() }).unwrap();
     assert!(lab.settle());
     for step in steps {
         match step.split_once(' ').unwrap_or_default() {

@@ -190,17 +190,7 @@ fn check(seed: u64) -> (Vec<Diagnosis>, Vec<String>) {
     let (mut rng, mut lab) = (Rng::new(seed), ready_lab(LabConfig { seed, ..LabConfig::default() }));
     let (mut run, mut named, mut complaints) = (Run::draw(&mut rng), Vec::new(), Vec::new());
     run.start(&mut lab);
-    let faults = [
-        KillBroker,
-        KillBroker,
-        PauseBroker,
-        CutFollower,
-        KillConsumer,
-        PauseConsumer,
-        PauseLedger,
-        LoseResponse,
-        Burst,
-    ];
+    let faults = [KillBroker, PauseBroker, CutFollower, KillConsumer, PauseConsumer, PauseLedger, LoseResponse, Burst];
     for phase in 0..5 {
         // Each promise is checked once in a phase, because it takes a run of its own.
         let mut checked = Vec::new();
@@ -230,10 +220,11 @@ fn check(seed: u64) -> (Vec<Diagnosis>, Vec<String>) {
             }
         }
         named.extend(checked);
-        if phase % 2 == 0 && phase < 4 {
-            run.inject(&mut lab, pick(&mut rng, &faults), 1 + rng.below(3))
-        } else {
-            run.heal(&mut lab)
+        match phase {
+            // The first seeds have every fault once.
+            0 => run.inject(&mut lab, faults[(seed as usize - 1) % faults.len()], 1 + rng.below(3)),
+            2 => run.inject(&mut lab, pick(&mut rng, &faults), 1 + rng.below(3)),
+            _ => run.heal(&mut lab),
         }
     }
     (named, complaints)

@@ -174,10 +174,8 @@ impl Config {
         for name in support::SAME_IN_JAVA {
             settings.extend(self.text(name).map(|value| ((*name).to_owned(), value.to_owned())));
         }
-        let or_never = |ms: i64, never: i64| if ms > 0 { ms } else { never }.to_string();
-        let refresh_ms = or_never(self.number("topic.metadata.refresh.interval.ms"), i32::MAX.into());
-        settings.insert("metadata.max.age.ms".to_owned(), refresh_ms);
-        settings.insert("connections.max.idle.ms".to_owned(), or_never(self.number("connections.max.idle.ms"), -1));
+        let idle_ms = Some(self.number("connections.max.idle.ms")).filter(|ms| *ms > 0).unwrap_or(-1);
+        settings.insert("connections.max.idle.ms".to_owned(), idle_ms.to_string());
         settings
     }
 }

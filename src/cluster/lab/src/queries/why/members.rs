@@ -2,7 +2,7 @@
 
 use super::{CLIENTS, chain::Chain, losses::is_by_duration, verdict::Verdict};
 use crate::{
-    machines::{NodeKind, metadata::leader_marks},
+    machines::metadata::leader_marks,
     messages::msg,
     observers::activity::{AssignmentSpan, CoordinatedGroup, MemberEvent, PartitionKey},
 };
@@ -137,7 +137,7 @@ impl<'a> Chain<'a> {
         let Some(topic) = image.topic("__consumer_offsets") else {
             let needed: usize =
                 self.lab.config().node_settings().get("offsets.topic.replication.factor")?.parse().ok()?;
-            let brokers = self.lab.cluster().ids(NodeKind::Broker).filter(|id| self.lab.node_is_alive(*id)).count();
+            let brokers = image.brokers().len();
             let verdict = Verdict::new(Diagnosis::NoOffsetsTopic).detail(msg!(cause_no_offsets_topic, needed, brokers));
             return (brokers < needed).then_some(verdict);
         };

@@ -9,7 +9,7 @@ use crate::{
     },
 };
 use ottla_collections::OrderedSet;
-use ottla_view::{ClientEvent, CountKind, Diagnosis, EventKind, EventLine, Reader};
+use ottla_view::{Change, ClientEvent, CountKind, Diagnosis, EventKind, EventLine, Reader};
 use ottla_world::{Pid, Time};
 use std::ops::Range;
 
@@ -77,6 +77,13 @@ impl<'a> Chain<'a> {
         let is_usual = self.waiting(flow, Some(reader), key).len() <= usual.div_ceil(flow.partitions.len() as u64);
         if is_usual || flow.sample(now, reader).waiting <= usual {
             return Verdict::new(Diagnosis::Normal).detail(msg!(cause_on_its_way));
+        }
+        // An application that commits itself waits for each commit.
+        if let Reader::Group(group) = reader
+            && self.lab.consumer_setting(pid, "enable.auto.commit") == Some("false")
+            && let Some(verdict) = self.explain_missing_coordinator(group)
+        {
+            return verdict;
         }
         if let Some((_, verdict)) = self.paces.iter().find(|(known, _)| known == topic) {
             return verdict.clone();
@@ -170,11 +177,11 @@ impl<'a> Chain<'a> {
         )))
     }
 
-    /// The latest time at which a fault began or ended, the group or a leader changed, or a producer of the topic ended.
+    /// The latest time at which a fault began or ended, the group or a partition changed, or a producer of the topic ended.
     fn last_disturbance(&self, topic: &str, reader: &Reader) -> Time {
         let is_disturbance = |line: &EventLine| match &line.what {
             EventKind::Fault(_) | EventKind::Started | EventKind::Exited { .. } => true,
-            EventKind::BecameLeader { topic: name, .. } | EventKind::IsrChanged { topic: name, .. } => name == topic,
+            EventKind::MetadataChanged { changes, .. } => changes.iter().any(|it| matches!(it, Change::Partition(_))),
             EventKind::Rebalanced { group, .. } => matches!(reader, Reader::Group(own) if own == group),
             _ => false,
         };

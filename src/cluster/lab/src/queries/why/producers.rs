@@ -2,14 +2,17 @@
 
 use super::{CLIENTS, chain::Chain, verdict::Verdict};
 use crate::{messages::msg, observers::activity::PartitionKey};
-use ottla_client::Producer;
+use ottla_client::{Producer, TopicPartition};
 use ottla_collections::StableSort;
 use ottla_view::{Diagnosis, EventKind};
 use ottla_wire::ApiKey;
 use ottla_world::{Pid, Time};
 
-/// How long a batch of a healthy producer can wait for its acknowledgement, after `linger.ms`.
+/// How long a batch of a healthy producer can wait for its acknowledgement.
 const USUAL_LATENCY_MS: u64 = 1_000;
+
+/// How long a producer can take to start and connect.
+const STARTUP_MS: u64 = 3_000;
 
 /// Some records of one partition in a producer.
 struct Held<'a> {
@@ -18,6 +21,8 @@ struct Held<'a> {
     records: u64,
     /// The broker that has got them, or `None` if they are queued.
     sent_to: Option<i32>,
+    /// When they were sent or are due to be, unless they are waiting for a retry.
+    due_at: Option<Time>,
 }
 
 impl<'a> Chain<'a> {
@@ -25,12 +30,17 @@ impl<'a> Chain<'a> {
         let mut held = Vec::new();
         for producer in ottla_shell::all_clients_of(self.lab.world(), pid).into_iter().filter_map(|it| it.producer) {
             let view = producer.view();
-            let queued = view.queues.into_iter().map(|queue| (queue.partition, queue.waiting, None));
-            let sent = view.in_flight.into_iter().flat_map(|request| {
-                request.batches.into_iter().map(move |(partition, records)| (partition, records, Some(request.node)))
-            });
-            for (partition, records, sent_to) in queued.chain(sent).filter(|(_, records, _)| *records > 0) {
-                held.push(Held { producer, key: (partition.topic, partition.partition), records, sent_to });
+            let mut add = |partition: TopicPartition, records, sent_to, due_at| {
+                held.push(Held { producer, key: (partition.topic, partition.partition), records, sent_to, due_at });
+            };
+            for queue in view.queues.into_iter().filter(|queue| queue.waiting > 0) {
+                let first_attempt = queue.batches.first().filter(|batch| batch.attempts == 0);
+                add(queue.partition, queue.waiting, None, first_attempt.map(|batch| batch.leaves_at));
+            }
+            for request in view.in_flight {
+                for (partition, records) in request.batches {
+                    add(partition, records, Some(request.node), Some(request.sent));
+                }
             }
         }
         held
@@ -67,6 +77,13 @@ impl<'a> Chain<'a> {
             .or_else(|| held.iter().find_map(|it| self.explain_stalled_write(pid, &it.key, now)))
             .or_else(|| held.iter().find_map(|it| self.explain_held(pid, it)))
             .or_else(|| self.explain_missing_metadata(pid, now))
+            .or_else(|| self.explain_starting_producer(pid))
+    }
+
+    fn explain_starting_producer(&self, pid: Pid) -> Option<Verdict> {
+        let has_sent_nothing = self.lab.activity.behavior(pid)?.sent.is_empty();
+        let is_new = self.lab.now().millis_since(self.lab.world().process_info(pid)?.started) <= STARTUP_MS;
+        (has_sent_nothing && is_new).then(|| Verdict::new(Diagnosis::Normal).detail(msg!(cause_connecting)))
     }
 
     fn explain_stopped_producer(&mut self, pid: Pid) -> Option<Verdict> {
@@ -78,11 +95,11 @@ impl<'a> Chain<'a> {
         let blocked = (self.explain_stalled_write(pid, &held.key, now))
             .or_else(|| self.explain_unreachable(pid, held.sent_to?, now))
             .or_else(|| self.explain_rejected_producer(pid))
-            .or_else(|| self.explain_injected_delay(pid, since));
+            .or_else(|| self.explain_injected_delay(pid, since..=now));
         if blocked.is_some() {
             return blocked;
         }
-        if now.millis_since(since) <= held.producer.view().linger_ms + USUAL_LATENCY_MS {
+        if held.due_at.is_some_and(|at| now <= at.plus_millis(USUAL_LATENCY_MS)) {
             return Some(Verdict::new(Diagnosis::Normal).detail(msg!(cause_in_producer)));
         }
         // A request that gets no response also holds up the batches behind it.
@@ -95,12 +112,16 @@ impl<'a> Chain<'a> {
         Some(Verdict::new(Diagnosis::AfterOutage).example(msg!(cause_retrying)))
     }
 
-    fn explain_injected_delay(&mut self, pid: Pid, since: Time) -> Option<Verdict> {
+    pub(super) fn explain_injected_delay(
+        &mut self,
+        pid: Pid,
+        period: std::ops::RangeInclusive<Time>,
+    ) -> Option<Verdict> {
         let hit = self
             .lab
             .activity
             .fault_hits()
-            .find(|it| it.api == ApiKey::Produce && it.client == Some(pid) && it.at >= since)?;
+            .find(|it| it.api == ApiKey::Produce && it.client == Some(pid) && period.contains(&it.at))?;
         self.add_event(self.log.line(hit.event_id)?);
         Some(Verdict::new(Diagnosis::Injected))
     }

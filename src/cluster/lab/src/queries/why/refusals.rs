@@ -62,11 +62,14 @@ impl Chain<'_> {
         {
             Some(verdict)
         } else if has("RecordTooLargeException") && key.is_none() {
-            let exceeds_buffer = error.text().contains("buffer.memory");
-            Some(self.verdict_for(
-                pid,
-                if exceeds_buffer { Diagnosis::LargerThanBuffer } else { Diagnosis::RequestTooLarge },
-            ))
+            // A program can fail like this before its first request, which would show its library.
+            Some(if error.text().contains("message.max.bytes") {
+                Verdict::new(Diagnosis::RequestTooLarge).for_client(ottla_causes::Client::Librdkafka)
+            } else if error.text().contains("buffer.memory") {
+                Verdict::new(Diagnosis::LargerThanBuffer)
+            } else {
+                self.verdict_for(pid, Diagnosis::RequestTooLarge)
+            })
         } else if has("RecordTooLargeException") {
             self.explain_error(at, pid, "MESSAGE_TOO_LARGE", topic)
         } else if has("InvalidRecordException") && failure.samples.iter().any(|record| record.key.is_none()) {
@@ -104,6 +107,12 @@ impl Chain<'_> {
         let mut keys = (0..).take(partitions.unwrap_or(0)).map(|partition| (topic.to_owned(), partition));
         (keys.find_map(|key| self.explain_stalled_write(pid, &key, at)))
             .or_else(|| self.explain_missing_metadata(pid, at))
+            .or_else(|| {
+                self.explain_injected_delay(
+                    pid,
+                    Time::from_millis(at.as_millis().saturating_sub(MAX_ERROR_AGE_MS))..=at,
+                )
+            })
             .unwrap_or_else(|| self.verdict_for(pid, Diagnosis::BufferFull))
     }
 

@@ -396,6 +396,10 @@ impl Settings {
 
     /// Adjusts timeouts to satisfy constraints that Java's clients enforce and librdkafka does not.
     fn reconcile(&self, config: &mut BTreeMap<String, String>) {
+        if let Some(refresh_ms) = self.number("topic.metadata.refresh.interval.ms") {
+            let max_age_ms = if refresh_ms > 0 { refresh_ms } else { i32::MAX.into() };
+            config.insert("metadata.max.age.ms".to_owned(), max_age_ms.to_string());
+        }
         if let Some(session_ms) = self.number("session.timeout.ms") {
             let heartbeat_ms = self.number("heartbeat.interval.ms").unwrap_or(3000);
             config.insert("heartbeat.interval.ms".to_owned(), heartbeat_ms.min((session_ms / 3).max(1)).to_string());
