@@ -56,6 +56,7 @@ wrapper-docker-usage = Usage: docker exec [OPTIONS] CONTAINER COMMAND [ARG...]
 wrapper-kubectl-usage = Usage: kubectl exec [OPTIONS] POD -- COMMAND [ARG...]
 wrapper-sudo-usage = Usage: sudo [OPTIONS] COMMAND [ARG...]
 missing-toolchain = [ottla] { $name } is not installed in the lab. Write your client in Python and run it with python3, or run your own program on your machine against ottla serve.
+missing-python-manager = [ottla] { $name } is not installed in the lab. Run your program with python3 FILE. The Kafka clients are built in; pip list shows them.
 missing-certificate-tool = [ottla] { $name } is not installed in the lab. Use the PEM certificates in /etc/kafka/tls, and set ssl.keystore.type and ssl.truststore.type to PEM.
 missing-ksql = [ottla] ksqlDB is not supported. Use stream-processor to filter or count a topic, or the Kafka Streams samples for joins and windows.
 missing-confluent = [ottla] The confluent command is not supported. Use Kafka's tools, schema-registry-start and connect-standalone.sh instead; help --all lists them.

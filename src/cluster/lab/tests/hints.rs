@@ -24,6 +24,7 @@ fn assert_prints(cases: &[(&str, &str)]) {
 #[test]
 fn missing_programs_and_services_say_what_to_use() {
     assert_prints(&[
+        ("uv run hello.py", "[ottla] uv is not installed in the lab. Run your program with python3 FILE."),
         ("java -version", "[ottla] java is not installed in the lab. Write your client in Python"),
         ("bin/kafka-metadata-shell.sh --snapshot x", "use kafka-dump-log.sh --cluster-metadata-decoder"),
         ("kafka-replica-verification.sh", "[ottla] kafka-replica-verification.sh is not installed"),

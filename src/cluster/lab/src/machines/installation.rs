@@ -33,18 +33,18 @@ pub(crate) fn install(world: &mut World, cluster: &Cluster) {
     }
 }
 
-/// Installs Kafka's scripts in the `bin` of a directory.
-pub(crate) fn install_scripts(disk: &mut Disk, version: KafkaVersion, home: &str) {
+/// Installs Kafka's scripts in the `bin` of a directory, with this file extension.
+pub(crate) fn install_scripts(disk: &mut Disk, version: KafkaVersion, home: &str, extension: &str) {
     let tools = catalogue(version).commands().filter(|info| info.kind == CommandKind::Kafka);
     // kcat is not part of Kafka.
     for name in tools.map(|info| info.name).filter(|name| name.contains('-')) {
         let script = format!("#!/bin/bash\n# {}\nexec {name} \"$@\"\n", msg!(installation_script));
-        preinstall_script(disk, &format!("{home}/bin/{name}.sh"), &script);
+        preinstall_script(disk, &format!("{home}/bin/{name}{extension}"), &script);
     }
 }
 
 pub(crate) fn install_distribution(disk: &mut Disk, version: KafkaVersion) {
-    install_scripts(disk, version, KAFKA_HOME);
+    install_scripts(disk, version, KAFKA_HOME, ".sh");
     let libraries = format!("{KAFKA_HOME}/libs/");
     // A Compose file can change the version.
     for path in disk.list(&libraries).filter(|path| disk.is_preinstalled(path)).map(str::to_owned).collect::<Vec<_>>() {

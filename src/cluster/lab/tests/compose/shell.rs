@@ -15,6 +15,14 @@ fn up(file: &str) -> Lab {
 }
 
 #[test]
+fn confluents_image_lists_its_tools() {
+    let mut lab = up(CONFLUENT);
+    assert_eq!(SHELL.run(&mut lab, "docker exec broker bash -c 'ls /usr/bin/kafka-to*'"), "/usr/bin/kafka-topics\n");
+    let create = "docker exec broker /usr/bin/kafka-topics --bootstrap-server localhost:9092 --create --topic t";
+    SHELL.expect(&mut lab, create, "Created topic t.");
+}
+
+#[test]
 fn a_tutorial_works_from_the_host_and_in_the_container() {
     let mut lab = machine(APACHE);
     let output = SHELL.run(&mut lab, "docker compose up -d");

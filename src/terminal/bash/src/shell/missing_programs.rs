@@ -14,6 +14,7 @@ pub(super) fn advice(command: &str) -> Option<String> {
     Some(match name.strip_suffix(".sh").unwrap_or(name) {
         "java" | "javac" | "jar" | "mvn" | "mvnw" | "gradle" | "gradlew" | "sbt" | "scala" | "kotlinc" | "node"
         | "npm" | "npx" | "yarn" | "go" | "dotnet" | "cargo" => msg!(missing_toolchain, name),
+        "uv" | "uvx" | "poetry" | "pipenv" | "conda" => msg!(missing_python_manager, name),
         "keytool" | "openssl" => msg!(missing_certificate_tool, name),
         "ksql" | "ksql-server-start" | "ksql-datagen" => msg!(missing_ksql).to_owned(),
         "confluent" => msg!(missing_confluent).to_owned(),

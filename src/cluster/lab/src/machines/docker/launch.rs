@@ -103,8 +103,10 @@ fn install_files(machines: &mut Machines, container: &Container, server: &Server
     if let Some(id) = server.zookeeper_id {
         disk.preinstall(&format!("{}/myid", container.data_directory()), format!("{id}\n").as_bytes());
     }
-    if server.image == Image::Bitnami {
-        install_scripts(disk, version, "opt/bitnami/kafka");
+    match server.image {
+        Image::Bitnami => install_scripts(disk, version, "opt/bitnami/kafka", ".sh"),
+        Image::Confluent | Image::ConfluentLocal => install_scripts(disk, version, "usr", ""),
+        _ => {}
     }
 }
 
