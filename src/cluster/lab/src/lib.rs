@@ -46,6 +46,7 @@ pub use ottla_shell::{
 };
 pub use ottla_shell::{edited_file, files::resolve as resolve_path};
 pub use ottla_shell::{shell::BUILTINS, streams::StreamsMessage};
+pub use ottla_text::shell::quoted;
 pub use ottla_wire::KafkaVersion;
 pub use queries::code::{MAX_EDITED_BYTES, PythonProgram, SourceError, SourceText};
 pub use queries::export::{Export, ExportError, ExportedFile, MAX_EXPORTED_BYTES, archive};
@@ -53,7 +54,7 @@ pub use queries::health::HealthError;
 pub use queries::moments;
 pub use queries::security::Security;
 pub use queries::views::{LogRecord, LogSegment};
-pub use queries::xray::{CommandLine, quoted};
+pub use queries::xray::CommandLine;
 pub use trials::cluster_spec::{MANAGED_SETTINGS, SpecError, check_spec, config_from_spec};
 pub use trials::compose_check::{
     AttemptStep, ChangedLine, CheckedContainer, CheckedListener, ClientAttempt, ComposeFix, ComposeNote,

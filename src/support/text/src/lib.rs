@@ -1,9 +1,11 @@
-//! Text files, HTML escaping, calendar dates and Java's number formats.
+//! Text files, escaping for HTML, Markdown and bash, calendar dates and Java's number formats.
 
 pub mod calendar;
 pub mod date;
 pub mod float;
 pub mod html;
+pub mod markdown;
+pub mod shell;
 
 use thiserror::Error;
 

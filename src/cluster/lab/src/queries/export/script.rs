@@ -10,10 +10,11 @@ use super::{
     topics::Topic,
     upgrade::{Scope, upgrade},
 };
-use crate::{lab::Lab, machines::NodeKind, messages::msg, queries::xray::quoted};
+use crate::{lab::Lab, machines::NodeKind, messages::msg};
 use ottla_broker::{GroupKind, GroupView};
 use ottla_collections::OrderedMap;
 use ottla_controller::{MetadataImage, image::ConfigResource};
+use ottla_text::shell::quoted;
 use std::fmt::Write as _;
 
 /// The script's function definitions.

@@ -2,6 +2,7 @@
 //! options has no equivalent.
 
 use ottla_shell::lang::{Command, Part, Simple, parse};
+use ottla_text::shell::quoted;
 
 /// Returns a topic's partition count, if the topic exists.
 type Partitions<'a> = &'a dyn Fn(&str) -> Option<usize>;
@@ -51,16 +52,6 @@ pub(super) fn words(text: &str) -> Option<Vec<String>> {
         _ => None,
     };
     words.iter().map(|word| word.parts.iter().map(literal).collect()).collect()
-}
-
-/// Quotes a word for bash.
-pub fn quoted(word: &str) -> String {
-    let plain = |c: char| c.is_ascii_alphanumeric() || "-_./:=,@%+".contains(c);
-    if !word.is_empty() && word.chars().all(plain) {
-        word.to_owned()
-    } else {
-        format!("'{}'", word.replace('\'', r"'\''"))
-    }
 }
 
 /// Parses `--name value`, `--name=value` and `--flag`.
@@ -313,6 +304,5 @@ mod tests {
         for text in cases {
             assert_eq!(equivalent(text), None, "{text}");
         }
-        assert_eq!(quoted("it's"), r"'it'\''s'");
     }
 }

@@ -7,5 +7,4 @@ mod lines;
 mod script;
 mod view;
 
-pub use equivalent::quoted;
 pub use lines::CommandLine;

@@ -1,16 +1,13 @@
 //! Exports a session as a bash script for a real cluster ("Copy as bash"). The lab's own `fault` command and sample
 //! applications become comments. Program input and file contents are passed verbatim and never interpreted as commands.
 
-use super::{
-    addresses::Variables,
-    equivalent::{quoted, words},
-    fault_commands,
-};
+use super::{addresses::Variables, equivalent::words, fault_commands};
 use crate::{lab::Lab, messages::msg, observers::xray::CommandTrace};
 use ottla_shell::{
     CommandKind,
     lang::{Command, List, parse},
 };
+use ottla_text::shell::quoted;
 use ottla_view::LabInput;
 use ottla_world::Time;
 use std::fmt::Write;
