@@ -119,6 +119,18 @@ test('a system is built, broken, counted, explained, compared and shared', ONLY_
   assert.deepEqual(errors, []);
 });
 
+test('deleting a topic asks first, and leaves one with a similar name', async (t) => {
+  const { page, errors } = await open(t, SANDBOX);
+  for (const name of ['pay.v1', 'pay-v1']) await add(page, 'Topic', { Name: name });
+  await choose(page, button(page, 'Actions for pay.v1'), 'Delete');
+  await page.getByRole('dialog', { name: 'Delete the topic pay.v1?' }).waitFor();
+  await shot(page, 'build-delete');
+  await submit(page);
+  await advance(page, 4_000);
+  await topic(page, 'pay.v1').waitFor({ state: 'detached' });
+  assert.deepEqual([await topic(page, 'pay-v1').count(), errors], [1, []]);
+});
+
 for (const [name, options] of Object.entries({ dark: { colorScheme: 'dark' }, phone: { viewport: { width: 390, height: 844 }, hasTouch: true } })) {
   test(`twelve clients and nine brokers can be changed and removed: ${name}`, ONLY_WHOLE, async (t) => {
     const { page, errors } = await pausedWithTopic(t, options);
@@ -155,6 +167,7 @@ for (const [name, options] of Object.entries({ dark: { colorScheme: 'dark' }, ph
     await advance(page, 4_000);
     await menu('shipping').waitFor({ state: 'detached' });
     await choose(page, menu('orders'), 'Delete');
+    await submit(page);
     await advance(page, 4_000);
     assert.deepEqual(errors, []);
   });

@@ -23,6 +23,9 @@ pub struct ClientCard {
     pub pid: u32,
     /// Its command line.
     pub command: String,
+    /// The name and arguments of a Java program. Unlike `command`, they show where an argument with spaces ends.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub words: Vec<String>,
     /// Its kind.
     pub kind: ClientKind,
     /// The zero-based index of its terminal.

@@ -99,7 +99,10 @@ fn apply(lab: &mut Lab, fault: LiveFault) -> Option<Result<String, String>> {
     use LabInput::{HealAll, KillClient, Link, Node};
     match fault {
         LiveFault::Line(line) => {
-            Some(lab.fault(&Vec::from_iter(line.split_whitespace().skip_while(|word| *word == "fault"))))
+            // There is no shell, so what it would expand is ordinary text.
+            let (words, rest) = ottla_text::shell::words(&line);
+            let words = words.iter().map(String::as_str).chain(rest.split_whitespace());
+            Some(lab.fault(&Vec::from_iter(words.skip_while(|word| *word == "fault"))))
         }
         LiveFault::Input(input @ (Node { .. } | Link { .. } | KillClient { .. } | HealAll)) => {
             lab.apply(&input);

@@ -6,8 +6,9 @@ use super::{
 };
 use crate::{
     messages::msg,
-    model::form::{Form, FormKind, quoted},
+    model::form::{Form, FormKind},
 };
+use ottla_text::shell;
 use ottla_view::{ClientCard, LabInput};
 
 /// Each producer numbers its orders from its own multiple of this, so that two never send the same order.
@@ -27,6 +28,8 @@ pub(crate) enum Build {
     Consumer(String),
     Partitions(String),
     TopicSettings(String),
+    /// The question before a topic is deleted.
+    Deletion(String),
     /// The settings of the client with this process id.
     ClientSettings(u32),
     Offsets(String),
@@ -72,31 +75,37 @@ impl State {
         })
     }
 
-    /// A program with the options that connect it. It gets the credentials that the user last gave to a tool.
-    fn connected(&self, program: &str) -> String {
+    /// The words of a command that connects to the cluster. It gets the credentials that the user last gave to a tool.
+    fn connected(&self, program: &str, arguments: &[&str]) -> Vec<String> {
         let servers = Vec::from_iter(self.snapshot.brokers.iter().take(3).map(|it| format!("localhost:{}", it.port)));
-        let file = self.typed_lines().rev().find_map(|line| line.split_once(" --command-config ")?.1.split(' ').next());
-        let credentials = file.map(|file| format!(" --command-config {file}")).unwrap_or_default();
-        format!("{program} --bootstrap-server {}{credentials}", servers.join(","))
+        let mut words = vec![program.to_owned(), "--bootstrap-server".to_owned(), servers.join(",")];
+        let file_in = |line: &str| shell::words(line.split_once(" --command-config ")?.1).0.into_iter().next();
+        if let Some(file) = self.typed_lines().rev().find_map(file_in) {
+            words.extend(["--command-config".to_owned(), file]);
+        }
+        words.extend(arguments.iter().map(|word| (*word).to_owned()));
+        words
+    }
+
+    fn new_form(&self, program: &str, arguments: &[&str]) -> Option<Form> {
+        Form::from_words(&self.connected(program, arguments))
     }
 
     /// The first of `prefix-1`, `prefix-2` and so on that no client has had.
     fn client_id(&self, prefix: &str) -> String {
-        let commands = self.snapshot.clients.iter().map(|client| client.command.as_str()).chain(self.typed_lines());
-        let taken =
-            Vec::from_iter(commands.flat_map(|line| line.split(' ')).filter_map(|it| it.strip_prefix("client.id=")));
+        let running = self.snapshot.clients.iter().flat_map(|client| client.words.clone());
+        let typed = self.typed_lines().flat_map(|line| line.split(';')).flat_map(|command| shell::words(command).0);
+        let taken = Vec::from_iter(running.chain(typed));
         (1..u32::MAX)
             .map(|number| format!("{prefix}-{number}"))
-            .find(|id| !taken.contains(&id.as_str()))
+            .find(|id| !taken.contains(&format!("client.id={id}")))
             .unwrap_or_default()
     }
 
-    /// A producer's command with order numbers that no other has used.
-    fn with_new_orders(&self, command: &str) -> String {
+    /// A producer's form with order numbers that no other has used.
+    fn with_new_orders(&self, form: Form) -> Form {
         let others = self.typed_lines().filter(|line| line.contains("order-producer")).count();
-        let first = (others > 0).then(|| format!("first {}", others * ORDERS_PER_PRODUCER + 1));
-        let options = command.split(" --").filter(|option| !option.starts_with("first")).map(str::to_owned);
-        Vec::from_iter(options.chain(first)).join(" --")
+        form.with_option("--first", (others > 0).then(|| (others * ORDERS_PER_PRODUCER + 1).to_string()))
     }
 
     fn members<'a>(&'a self, group: &'a str) -> impl Iterator<Item = &'a ClientCard> {
@@ -114,17 +123,16 @@ impl State {
     }
 
     fn consumer_form(&self, group: &str, topic: Option<&String>) -> Option<Form> {
-        let running = self.members(group).filter_map(|client| Form::from_command(&client.command)).last();
+        let running = self.members(group).filter_map(|client| Form::from_words(&client.words)).last();
         let last = running.or_else(|| self.typed_forms(FormKind::Consumer).find(|form| form.value("--group") == group));
         let new = || {
-            let command = self.connected("order-processor") + " --quiet --work-ms 10 --commit after";
-            Some(Form::from_command(&command)?.with("--topic", topic?).with("--group", group))
+            let form = self.new_form("order-processor", &["--quiet", "--work-ms", "10", "--commit", "after"])?;
+            Some(form.with("--topic", topic?).with("--group", group))
         };
         Some(last.or_else(new)?.with("client.id", &self.client_id(group)))
     }
 
     fn form_for(&self, build: &Build) -> Option<Form> {
-        let tool = |program: &str, options: &str| Form::from_command(&format!("{} {options}", self.connected(program)));
         let (topics, groups) = (&self.snapshot.topics, &self.snapshot.groups);
         let mut form = match build {
             Build::Topic => {
@@ -134,20 +142,13 @@ impl State {
                     return Some(form);
                 }
                 let name = free_name(&TOPIC_NAMES, |name| topics.iter().any(|topic| topic.name == name));
-                let replicas = self.snapshot.brokers.len().min(3);
-                tool(
-                    "kafka-topics.sh",
-                    &format!("--create --topic {name} --partitions 3 --replication-factor {replicas}"),
-                )?
+                let replicas = self.snapshot.brokers.len().min(3).to_string();
+                let form = self.new_form("kafka-topics.sh", &["--create", "--topic", &name, "--partitions", "3"])?;
+                form.with("--replication-factor", &replicas)
             }
             Build::Producer(topic) => {
-                let last = self
-                    .typed_lines()
-                    .rev()
-                    .find(|line| line.starts_with("order-producer") && Form::from_line(line).is_some());
-                let new = format!("{} --quiet --rate 1 --keys cycle:100", self.connected("order-producer"));
-                let command = last.map_or(new, |line| line.trim_end_matches([' ', '&']).to_owned());
-                let form = Form::from_command(&self.with_new_orders(&command))?;
+                let new = || self.new_form("order-producer", &["--quiet", "--rate", "1", "--keys", "cycle:100"]);
+                let form = self.with_new_orders(self.typed_forms(FormKind::Producer).next().or_else(new)?);
                 form.with("--topic", topic).with("client.id", &self.client_id("shop"))
             }
             Build::Group(topic) => {
@@ -158,27 +159,33 @@ impl State {
             Build::Consumer(group) => self.consumer_form(group, self.topic_of(group))?,
             Build::Partitions(topic) => {
                 let count = topics.iter().find(|row| row.name == *topic)?.partitions.len() + 1;
-                tool("kafka-topics.sh", &format!("--alter --topic {topic} --partitions {count}"))?
+                let words = self.connected("kafka-topics.sh", &["--alter", "--topic", &shell::topic_pattern(topic)]);
+                Form::new(FormKind::Partitions, words).with("--partitions", &count.to_string())
             }
             Build::TopicSettings(topic) => {
                 let overrides = self.snapshot.topic_settings.iter().filter(|(other, ..)| other == topic);
-                let form = tool("kafka-configs.sh", &format!("--alter --topic {topic}"))?;
+                let form = Form::new(
+                    FormKind::TopicSettings,
+                    self.connected("kafka-configs.sh", &["--alter", "--topic", topic]),
+                );
                 form.with_overrides(overrides.map(|(_, name, value)| (name, value)))
             }
+            Build::Deletion(topic) => {
+                let arguments = ["--delete", "--topic", &shell::topic_pattern(topic)];
+                Form::new(FormKind::Deletion, self.connected("kafka-topics.sh", &arguments))
+            }
             Build::ClientSettings(pid) => {
-                let command = &self.snapshot.clients.iter().find(|client| client.pid == *pid)?.command;
-                let is_producer = command.starts_with("order-producer");
-                let mut form =
-                    Form::from_command(&if is_producer { self.with_new_orders(command) } else { command.clone() })?;
-                form.before = format!("kill {pid}; ");
-                form
+                let client = self.snapshot.clients.iter().find(|client| client.pid == *pid)?;
+                let mut form = Form::from_words(&client.words)?;
+                form.before = shut_down(&[client]) + "; ";
+                if form.kind == FormKind::Producer { self.with_new_orders(form) } else { form }
             }
             Build::Offsets(group) => {
-                let form = tool(
-                    "kafka-consumer-groups.sh",
-                    &format!("--reset-offsets --execute --group {group} --to-earliest"),
-                )?;
-                form.with("--topic", self.topic_of(group)?)
+                let words =
+                    self.connected("kafka-consumer-groups.sh", &["--reset-offsets", "--execute", "--group", group]);
+                let mut form = Form::new(FormKind::Offsets, words).with("--topic", self.topic_of(group)?);
+                "--to-earliest".clone_into(form.values.last_mut()?);
+                form
             }
             Build::Lag => Form::with_one_field(FormKind::Lag, &["fault", "lag"], "1s"),
             Build::Change(.., form) => return Some((**form).clone()),
@@ -210,7 +217,7 @@ impl State {
         vec![
             open(msg!(build_partitions), Build::Partitions(topic.to_owned())),
             open(msg!(build_settings), Build::TopicSettings(topic.to_owned())),
-            Choice::run(msg!(build_delete), format!("{} --delete --topic {topic}", self.connected("kafka-topics.sh"))),
+            open(msg!(build_delete_topic), Build::Deletion(topic.to_owned())),
         ]
     }
 
@@ -219,13 +226,12 @@ impl State {
             open(msg!(build_new_consumer), Build::Consumer(group.to_owned())),
             open(msg!(build_offsets), Build::Offsets(group.to_owned())),
         ];
-        let pids = Vec::from_iter(self.members(group).map(|client| client.pid.to_string()));
-        if pids.is_empty() {
-            let command = format!("{} --delete --group {}", self.connected("kafka-consumer-groups.sh"), quoted(group));
-            choices.push(Choice::run(msg!(build_delete), command));
+        let members = Vec::from_iter(self.members(group));
+        if members.is_empty() {
+            let words = self.connected("kafka-consumer-groups.sh", &["--delete", "--group", group]);
+            choices.push(Choice::run(msg!(build_delete), shell::line(&words)));
         } else {
-            choices
-                .extend([restart_group(group), Choice::run(msg!(build_stop_all), format!("kill {}", pids.join(" ")))]);
+            choices.extend([restart_group(group), Choice::run(msg!(build_stop_all), shut_down(&members))]);
         }
         choices
     }
@@ -246,5 +252,69 @@ impl State {
 }
 
 fn restart_group(group: &str) -> Choice {
-    Choice::run(msg!(build_restart_group, group), format!("fault restart group {}", quoted(group)))
+    Choice::run(msg!(build_restart_group, group), shell::line(&["fault", "restart", "group", group]))
+}
+
+/// The commands that shut clients down. A paused process handles the signal only once it continues.
+fn shut_down(clients: &[&ClientCard]) -> String {
+    let pids = String::from_iter(clients.iter().map(|client| format!(" {}", client.pid)));
+    let paused = clients.iter().filter(|client| client.is_suspended);
+    format!("kill{pids}{}", String::from_iter(paused.map(|client| format!("; kill -CONT {}", client.pid))))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::{SavedState, sample};
+    use ottla_view::LabView;
+
+    /// A lab with the topic `pay.v1`, and a consumer with the process ID 40 in this group.
+    fn with_consumer(group: &str, is_suspended: bool) -> State {
+        let (mut state, mut view): (_, LabView) = (State::new(None, SavedState::default()), sample::view());
+        view.topics[1].name = "pay.v1".into();
+        let words =
+            ["order-processor", "--group", group, "--topic", "pay.v1", "--property", &format!("client.id={group}-1")];
+        let (words, group, reads) = (words.map(str::to_owned).to_vec(), Some(group.into()), vec!["pay.v1".into()]);
+        view.clients[0] = ClientCard { words, group, reads, is_suspended, ..view.clients[0].clone() };
+        state.snapshot.update(view);
+        state
+    }
+
+    fn command(state: &State, build: &Build) -> String {
+        state.form_for(build).unwrap().command().unwrap()
+    }
+
+    #[test]
+    fn a_topic_is_deleted_only_after_a_question_and_its_name_is_no_pattern() {
+        let (state, topic) = (with_consumer("billing", false), || "pay.v1".to_owned());
+        assert_eq!(state.topic_choices("pay.v1")[2].operation, Operation::Build(Build::Deletion(topic())));
+        assert!(command(&state, &Build::Deletion(topic())).ends_with(r"--delete --topic 'pay\.v1'"));
+        assert!(command(&state, &Build::Partitions(topic())).contains(r"--alter --topic 'pay\.v1' --partitions"));
+        assert!(command(&state, &Build::TopicSettings(topic())).ends_with("--alter --topic pay.v1"));
+    }
+
+    #[test]
+    fn every_command_for_a_group_has_its_exact_name() {
+        for group in ["a b", "a --topic b", "--to-latest", "-x", "it's", "a,b=c", "$(ls); \"*\"", "a\nb"] {
+            let state = with_consumer(group, false);
+            let builds = [Build::Consumer(group.into()), Build::Offsets(group.into()), Build::ClientSettings(40)];
+            let [added, reset, restarted] = builds.map(|build| command(&state, &build));
+            let Operation::Run { command: deleted, .. } =
+                &with_consumer("other", false).group_choices(group)[2].operation
+            else {
+                panic!("an empty group can be deleted");
+            };
+            for line in [added.as_str(), &reset, restarted.strip_prefix("kill 40; ").unwrap(), deleted] {
+                let (words, rest) = shell::words(line);
+                assert!(words.windows(2).any(|pair| pair == ["--group", group]) && rest.len() <= 1, "{line}");
+            }
+            assert_eq!(Form::from_line(&added).unwrap().value("client.id"), format!("{group}-2"));
+        }
+    }
+
+    #[test]
+    fn a_paused_client_continues_so_that_it_can_shut_down() {
+        let line = command(&with_consumer("billing", true), &Build::ClientSettings(40));
+        assert_eq!(Form::from_line(&line).unwrap().before, "kill 40; kill -CONT 40; ");
+    }
 }

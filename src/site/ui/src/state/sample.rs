@@ -19,6 +19,7 @@ pub(crate) fn view() -> LabView {
             is_suspended: false,
             pid: 40,
             command: "kafka-console-consumer.sh --topic orders".into(),
+            words: ["kafka-console-consumer.sh", "--topic", "orders"].map(str::to_owned).to_vec(),
             kind: ClientKind::Consumer,
             terminal: Some(1),
             group: Some("billing".into()),

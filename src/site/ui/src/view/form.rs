@@ -18,6 +18,7 @@ pub(super) fn form_dialog(state: &State) -> Html {
         Build::Group(_) | Build::Consumer(_) => (msg!(form_new_consumer).to_owned(), msg!(form_start)),
         Build::Partitions(name) => (msg!(form_title_partitions, name), msg!(form_apply)),
         Build::TopicSettings(name) => (msg!(form_title_settings, name), msg!(form_apply)),
+        Build::Deletion(name) => (msg!(form_title_deletion, name), msg!(build_delete)),
         Build::ClientSettings(_) => (msg!(form_title_settings, name = client()), msg!(form_restart)),
         Build::Offsets(name) => (msg!(form_title_offsets, name), msg!(form_apply)),
         Build::Lag => (msg!(form_title_lag).to_owned(), msg!(form_apply)),
@@ -29,6 +30,7 @@ pub(super) fn form_dialog(state: &State) -> Html {
         FormKind::Producer => msg!(form_about_producer),
         FormKind::Consumer => msg!(form_about_consumer),
         FormKind::Partitions => msg!(form_about_partitions),
+        FormKind::Deletion => msg!(form_about_deletion),
         FormKind::Offsets => msg!(form_about_offsets),
         FormKind::Lag => msg!(form_about_lag),
         _ => "",
@@ -87,7 +89,7 @@ fn FormView(props: &FormViewProps) -> Html {
                 Err(line) => html! { <p class="bad" role="alert">{ msg!(form_bad_setting, line) }</p> },
             } }
             if !props.has_terminal { <p class="bad">{ msg!(selection_no_terminal) }</p> }
-            <button type="submit" class="button is-main" disabled={command.is_err() || !props.has_terminal}>{ props.submit }</button>
+            <button type="submit" class={classes!("button", if form.kind == FormKind::Deletion { "is-danger" } else { "is-main" })} disabled={command.is_err() || !props.has_terminal}>{ props.submit }</button>
         </form>
     }
 }

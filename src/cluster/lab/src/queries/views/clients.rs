@@ -11,7 +11,7 @@ use crate::{
 use ottla_client::{BatchView, Consumer, Producer, ProducerView, QueueView, ShareConsumer, TopicPartition};
 use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_controller::{MetadataImage, image::ConfigResource};
-use ottla_shell::Clients;
+use ottla_shell::{Clients, JavaProcess};
 use ottla_view::{ClientCard, ClientKind, ExitedProgram, MemberRow, PositionRow, ProducerPartitionRow, ProducerRow};
 use ottla_world::{Pid, ProcessInfo, Time};
 use std::collections::BTreeSet;
@@ -93,10 +93,12 @@ fn card(lab: &Lab, image: Option<&MetadataImage>, info: &ProcessInfo) -> Option<
         |consumer: &&Consumer| is_service || consumer.group() == clients.consumer.and_then(Consumer::group);
     let consumers: Vec<&Consumer> = all.iter().filter_map(|clients| clients.consumer).filter(in_same_group).collect();
     let producer = producers().map(|producer| producer_row(&producer.view())).reduce(combine_producers);
+    let invocation = lab.world().process::<JavaProcess>(pid).map(JavaProcess::invocation);
     Some(ClientCard {
         is_suspended: info.state == ottla_world::ProcessState::Stopped,
         pid: pid.0,
         command: info.command.clone(),
+        words: invocation.iter().flat_map(|it| [&it.name].into_iter().chain(&it.args)).cloned().collect(),
         kind,
         terminal: terminal_of(lab.world(), &lab.shells, info),
         group: lab.activity.group_of(pid).or_else(|| group(&clients)).map(str::to_owned),

@@ -8,6 +8,7 @@ pub(crate) enum FormKind {
     Topic,
     Partitions,
     TopicSettings,
+    Deletion,
     Producer,
     Consumer,
     ConsoleConsumer,
@@ -140,9 +141,9 @@ const LAG: &[Field] = &[word(
 const TEXT: &[Field] = &[Field { label: msg!(form_command), slot: Slot::Word, control: Control::Text }];
 
 impl FormKind {
-    pub(super) fn of(command: &str) -> Option<FormKind> {
-        let has = |option: &str| command.split(' ').any(|word| word == option);
-        match ottla_lesson_format::tool(command) {
+    pub(super) fn of(words: &[String]) -> Option<FormKind> {
+        let has = |option: &str| words.iter().any(|word| word.split('=').next() == Some(option));
+        match ottla_lesson_format::tool(words.first()?) {
             "kafka-topics" if has("--create") => Some(FormKind::Topic),
             "kafka-topics" if has("--alter") => Some(FormKind::Partitions),
             "kafka-configs" if has("--alter") && has("--topic") && !has("--add-config") && !has("--delete-config") => {
@@ -161,6 +162,7 @@ impl FormKind {
             FormKind::Topic => NEW_TOPIC,
             FormKind::Partitions => &[PARTITIONS],
             FormKind::TopicSettings => &[MIN_ISR, RETENTION, UNCLEAN],
+            FormKind::Deletion => &[],
             FormKind::Producer => PRODUCER,
             FormKind::Consumer => CONSUMER,
             FormKind::ConsoleConsumer => CONSOLE_CONSUMER,

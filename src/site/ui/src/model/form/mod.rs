@@ -3,6 +3,7 @@
 mod fields;
 
 pub(crate) use fields::{Control, Field, FormKind, Slot};
+use ottla_text::shell;
 
 /// A command with the values of its fields.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,57 +24,74 @@ pub(crate) struct Form {
     pub is_background: bool,
 }
 
-/// A word as the shell must get it to pass it on unchanged.
-pub(crate) fn quoted(word: &str) -> String {
-    let is_plain = !word.is_empty() && word.chars().all(|it| it.is_alphanumeric() || "_-.,:/=@%+".contains(it));
-    if is_plain { word.to_owned() } else { format!("'{}'", word.replace('\'', r"'\''")) }
+/// Text without surrounding space, and without the byte order mark that a pasted file may start with.
+fn trimmed(text: &str) -> &str {
+    text.trim_matches(|c: char| c.is_whitespace() || c == '\u{feff}')
 }
 
 impl Form {
-    /// The form for a typed line, unless the line has quotes or other syntax of the shell.
-    pub(crate) fn from_line(line: &str) -> Option<Form> {
-        let start = line.find("; ").filter(|_| line.starts_with("kill ")).map_or(0, |at| at + 2);
-        let (before, command) = line.trim_end().split_at_checked(start)?;
-        let (command, is_background) = command.strip_suffix('&').map_or((command, false), |rest| (rest, true));
-        let form =
-            Form::from_command(command).filter(|_| command.split_whitespace().all(|word| quoted(word) == word))?;
-        Some(Form { before: before.to_owned(), is_background, ..form })
+    /// A form whose fields are empty, and follow `words`.
+    pub(crate) fn new(kind: FormKind, words: Vec<String>) -> Form {
+        let (before, other, overrides) = Default::default();
+        let (values, setting_option) = (vec![String::new(); kind.fields().len()], kind.setting_options().first());
+        Form {
+            kind,
+            before,
+            words,
+            values,
+            other,
+            setting_option: setting_option.unwrap_or(&""),
+            overrides,
+            is_background: false,
+        }
     }
 
-    /// The form for a program's name and arguments, joined by spaces.
-    pub(crate) fn from_command(command: &str) -> Option<Form> {
-        let mut parts = command.trim().split(" --");
-        let program = parts.next().filter(|program| !program.contains(' '))?;
-        let kind = FormKind::of(command)?;
-        let setting_option = kind.setting_options().iter().find(|option| command.contains(**option));
-        let mut form = Form {
-            kind,
-            before: String::new(),
-            words: vec![program.to_owned()],
-            values: vec![String::new(); kind.fields().len()],
-            other: String::new(),
-            setting_option: setting_option.or(kind.setting_options().first()).unwrap_or(&""),
-            overrides: Vec::new(),
-            is_background: false,
-        };
-        for part in parts {
-            let (name, value) = part.split_once([' ', '=']).unwrap_or((part, ""));
-            form.add_option(&format!("--{name}"), value.trim());
+    /// The form for a typed line, unless the line has expansions, pipes or redirections.
+    pub(crate) fn from_line(line: &str) -> Option<Form> {
+        let mut command = line;
+        while let Some((_, rest)) = command.split_once("; ").filter(|_| command.starts_with("kill ")) {
+            command = rest;
+        }
+        let (words, rest) = shell::words(command);
+        let form = Form::from_words(&words).filter(|_| matches!(rest.trim_end(), "" | "&"))?;
+        Some(Form { before: line.strip_suffix(command)?.to_owned(), is_background: !rest.is_empty(), ..form })
+    }
+
+    /// The form for a program's name and arguments.
+    pub(crate) fn from_words(words: &[String]) -> Option<Form> {
+        let mut form = Form::new(FormKind::of(words)?, Vec::new());
+        let is_used = |option: &&&str| words.iter().any(|word| word.starts_with(**option));
+        form.setting_option = form.kind.setting_options().iter().find(is_used).unwrap_or(&form.setting_option);
+        let mut words = words.iter();
+        while let Some(word) = words.next() {
+            let (option, attached) =
+                word.split_once('=').map_or((word.as_str(), None), |(name, value)| (name, Some(value)));
+            let mut value = || attached.or_else(|| words.next().map(String::as_str));
+            let field = form.kind.fields().iter().position(|field| match (field.slot, field.control) {
+                (Slot::Option(name), _) => name == option,
+                (Slot::Word, Control::Choice(choices)) => choices.iter().any(|(choice, _)| choice == word),
+                _ => false,
+            });
+            match field {
+                _ if !word.starts_with("--") => form.words.push(word.clone()),
+                Some(index) if form.kind.fields()[index].slot == Slot::Word => form.values[index].clone_from(word),
+                Some(index) => value()?.clone_into(&mut form.values[index]),
+                None if option == form.setting_option => form.add_setting(value()?),
+                None => form.words.extend([option].into_iter().chain(attached).map(str::to_owned)),
+            }
         }
         Some(form)
     }
 
-    fn add_option(&mut self, option: &str, value: &str) {
-        let field = self.kind.fields().iter().position(|field| match (field.slot, field.control) {
-            (Slot::Option(name), _) => name == option,
-            (Slot::Word, Control::Choice(choices)) => choices.iter().any(|(word, _)| *word == option),
-            _ => false,
-        });
-        match field {
-            Some(index) => if value.is_empty() { option } else { value }.clone_into(&mut self.values[index]),
-            None if option == self.setting_option => self.add_setting(value),
-            None => self.words.extend([option, value].into_iter().filter(|it| !it.is_empty()).map(str::to_owned)),
+    /// Sets or removes an option that has no field.
+    pub(crate) fn with_option(mut self, option: &str, value: Option<String>) -> Form {
+        if let Some(at) = self.words.iter().position(|word| word == option) {
+            self.words.drain(at..self.words.len().min(at + 2));
         }
+        if let Some(value) = value {
+            self.words.extend([option.to_owned(), value]);
+        }
+        self
     }
 
     fn add_setting(&mut self, setting: &str) {
@@ -95,9 +113,10 @@ impl Form {
 
     /// A form whose only field follows `words`.
     pub(crate) fn with_one_field(kind: FormKind, words: &[&str], value: &str) -> Form {
-        let (before, other, overrides) = Default::default();
-        let (words, values) = (words.iter().map(|word| (*word).to_owned()).collect(), vec![value.to_owned()]);
-        Form { kind, before, words, values, other, setting_option: "", overrides, is_background: false }
+        Form {
+            values: vec![value.to_owned()],
+            ..Form::new(kind, words.iter().map(|word| (*word).to_owned()).collect())
+        }
     }
 
     fn index_of(&self, name: &str) -> Option<usize> {
@@ -136,14 +155,14 @@ impl Form {
     fn settings(&self) -> Result<Vec<(&str, &str)>, &str> {
         let mut settings = Vec::new();
         for (field, value) in self.kind.fields().iter().zip(&self.values) {
-            if let (Slot::Setting(name), false) = (field.slot, value.trim().is_empty()) {
-                settings.push((name, value.trim()));
+            if let (Slot::Setting(name), false) = (field.slot, trimmed(value).is_empty()) {
+                settings.push((name, trimmed(value)));
             }
         }
-        for line in self.other.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#')) {
-            let (name, value) = line.split_once('=').filter(|(name, _)| !name.trim().is_empty()).ok_or(line)?;
-            settings.retain(|(other, _)| *other != name.trim());
-            settings.push((name.trim(), value.trim()));
+        for line in self.other.lines().map(trimmed).filter(|line| !line.is_empty() && !line.starts_with('#')) {
+            let (name, value) = line.split_once('=').filter(|(name, _)| !trimmed(name).is_empty()).ok_or(line)?;
+            settings.retain(|(other, _)| *other != trimmed(name));
+            settings.push((trimmed(name), trimmed(value)));
         }
         Ok(settings)
     }
@@ -154,16 +173,15 @@ impl Form {
             return Ok(self.values.concat().replace('\n', " "));
         }
         let mut words = self.words.clone();
-        for (field, value) in self.kind.fields().iter().zip(&self.values).filter(|(_, it)| !it.trim().is_empty()) {
+        for (field, value) in self.kind.fields().iter().zip(&self.values).filter(|(_, it)| !trimmed(it).is_empty()) {
             match field.slot {
-                Slot::Option(option) => words.extend([option, value.trim()].map(str::to_owned)),
+                Slot::Option(option) => words.extend([option, trimmed(value)].map(str::to_owned)),
                 Slot::Word => words.push(value.clone()),
                 Slot::Setting(_) => {}
             }
         }
         words.extend(self.setting_words(&self.settings()?));
-        let command = Vec::from_iter(words.iter().map(|word| quoted(word))).join(" ");
-        Ok([self.before.as_str(), &command, if self.is_background { " &" } else { "" }].concat())
+        Ok([self.before.as_str(), &shell::line(&words), if self.is_background { " &" } else { "" }].concat())
     }
 
     fn setting_words(&self, settings: &[(&str, &str)]) -> Vec<String> {
@@ -199,7 +217,7 @@ mod tests {
     fn a_change_keeps_the_rest_of_the_command() {
         let mut producer = form("kill 7; order-producer --size=9 --property linger.ms=5 --rate 2 --property acks=1 &");
         assert_eq!([producer.value("acks"), producer.value("--rate"), &producer.other], ["1", "2", "linger.ms=5\n"]);
-        producer.other += "\r\n# note\n sasl.jaas.config = a b'c; $(x)\n";
+        producer.other += "\r\n\u{feff}# note\n\u{feff} sasl.jaas.config = a b'c; $(x)\n";
         let expected = "kill 7; order-producer --size 9 --rate 2 --property acks=all --property linger.ms=5 \
                         --property 'sasl.jaas.config=a b'\\''c; $(x)' &";
         assert_eq!(producer.clone().with("acks", "all").command().unwrap(), expected);
@@ -210,7 +228,7 @@ mod tests {
     #[test]
     fn a_line_with_shell_syntax_has_no_form() {
         for line in
-            ["order-producer --rate $R", "order-producer --value 'a b'", "order-processor | cat", "ls --all", "kill 3"]
+            ["order-producer --rate $R", "order-producer --value *", "order-processor | cat", "ls --all", "kill 3"]
         {
             assert_eq!(Form::from_line(line), None, "{line}");
         }

@@ -8,6 +8,7 @@ use crate::{
     text::units::capitalized,
     view::kit::{Button, Glyph},
 };
+use ottla_text::shell;
 use ottla_view::{BrokerCard, NodeState, live::ArmedFault};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -43,7 +44,7 @@ pub(super) fn faults(model: &LiveModel, send: &Callback<Message>) -> Html {
                 { Glyph::Bolt }{ lose }
             </button>
             <small>{ topic.map_or_else(|| msg!(live_lose_no_topic).to_owned(), |topic| msg!(live_lose_about, topic)) }</small>
-            <button type="button" class="button" disabled={group.is_none()} onclick={inject(send, format!("rebalance {}", group.unwrap_or_default()))}>
+            <button type="button" class="button" disabled={group.is_none()} onclick={inject(send, shell::line(&["rebalance", group.unwrap_or_default()]))}>
                 { Glyph::Replay }{ msg!(live_rebalance) }
             </button>
             <small>{ group.map_or_else(|| msg!(live_rebalance_no_group).to_owned(), |group| msg!(live_rebalance_about, group)) }</small>
@@ -77,15 +78,15 @@ fn examples(model: &LiveModel) -> Vec<(&'static str, String)> {
     let mut all = Vec::new();
     if let Some(topic) = model.written_topic().map(|topic| &topic.name) {
         all.extend([
-            (msg!(live_example_reject), format!("request Produce error NOT_ENOUGH_REPLICAS --count 3 --topic {topic}")),
-            (msg!(live_example_too_large), format!("request Produce error MESSAGE_TOO_LARGE --topic {topic}")),
-            (msg!(live_example_delay), format!("request Produce delay-response 10s --topic {topic}")),
+            (msg!(live_example_reject), format!("request Produce error NOT_ENOUGH_REPLICAS --count 3 --topic={topic}")),
+            (msg!(live_example_too_large), format!("request Produce error MESSAGE_TOO_LARGE --topic={topic}")),
+            (msg!(live_example_delay), format!("request Produce delay-response 10s --topic={topic}")),
             (msg!(live_example_cut), format!("link clients leader {topic} 0 cut")),
         ]);
     }
-    if let Some(group) = model.group().map(|group| &group.id) {
+    if let Some(group) = model.group().map(|group| shell::line(&[&group.id])) {
         all.extend([
-            (msg!(live_example_commit), format!("request OffsetCommit error UNKNOWN_MEMBER_ID --group {group}")),
+            (msg!(live_example_commit), format!("request OffsetCommit error UNKNOWN_MEMBER_ID --group={group}")),
             (msg!(live_example_coordinator), format!("kill coordinator {group}")),
         ]);
     }

@@ -22,7 +22,8 @@ pub(super) fn parse(id: u32, words: &[&str]) -> Result<RequestFault, String> {
     };
     let (mut fault, mut options) = (RequestFault::new(id, api, effect), options.iter().copied());
     while let Some(word) = options.next() {
-        let (option, value) = word.split_once('=').unwrap_or_else(|| (word, options.next().unwrap_or_default()));
+        let separate = || (word, options.next().filter(|value| !value.starts_with("--")).unwrap_or_default());
+        let (option, value) = word.split_once('=').unwrap_or_else(separate);
         set_option(&mut fault, option, value)?;
     }
     Ok(fault)
@@ -53,7 +54,7 @@ fn set_option(fault: &mut RequestFault, option: &str, value: &str) -> Result<(),
         "--topic" | "--group" => return Err(msg!(fault_unsupported_filter, option, api = api_name(fault.api as i16))),
         _ => return Err(msg!(fault_unknown_option, option)),
     };
-    if value.is_empty() || value.starts_with("--") || filter.replace(value.to_owned()).is_some() {
+    if value.is_empty() || filter.replace(value.to_owned()).is_some() {
         return Err(msg!(fault_one_value, option));
     }
     Ok(())
@@ -71,9 +72,9 @@ mod tests {
     #[test]
     fn names_ignore_case_and_options_have_two_forms() {
         let fault =
-            parse_line("offsetcommit error not_coordinator --count=all --group a=b --topic=t --client-id c").unwrap();
+            parse_line("offsetcommit error not_coordinator --count=all --group a=b --topic=--t --client-id c").unwrap();
         assert_eq!((fault.api, fault.effect), (ApiKey::OffsetCommit, RequestEffect::Error(ErrorCode::NotCoordinator)));
-        assert_eq!([fault.group, fault.topic, fault.client_id].map(Option::unwrap), ["a=b", "t", "c"]);
+        assert_eq!([fault.group, fault.topic, fault.client_id].map(Option::unwrap), ["a=b", "--t", "c"]);
         assert_eq!(fault.count, None);
     }
 

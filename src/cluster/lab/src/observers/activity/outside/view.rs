@@ -73,6 +73,7 @@ impl Outside {
             is_suspended: false,
             pid,
             command: name.client_id.clone(),
+            words: Vec::new(),
             kind,
             terminal: None,
             group: None,
