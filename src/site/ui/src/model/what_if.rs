@@ -1,7 +1,10 @@
 //! Suggests changes for a what-if run, which replays the user's inputs with one difference.
 
+use super::form::Form;
 use crate::{messages::msg, text::what_if as text};
+use ottla_text::shell;
 use ottla_view::{LabInput, Variation};
+use std::ops::Range;
 
 /// A suggested change.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,116 +15,173 @@ pub(crate) struct WhatIfOption {
     pub variation: Variation,
 }
 
-/// The settings worth varying: the text that precedes the value in a command, the setting's short name, and the values
-/// to offer.
-const SETTINGS: [(&str, &str, &[&str]); 9] = [
-    (ACKS[0], "acks", &["0", "1", "all"]),
-    (ACKS[1], "acks", &["0", "1", "all"]),
-    ("--replication-factor ", "replication-factor", &["1", "2", "3"]),
-    ("--partitions ", "partitions", &["1", "3", "6"]),
-    ("min.insync.replicas=", "min.insync.replicas", &["1", "2", "3"]),
-    ("enable.idempotence=", "enable.idempotence", &["false", "true"]),
-    ("enable.auto.commit=", "enable.auto.commit", &["false", "true"]),
-    ("isolation.level=", "isolation.level", &["read_uncommitted", "read_committed"]),
-    ("unclean.leader.election.enable=", "unclean.leader.election.enable", &["false", "true"]),
+/// The commands in which a suggestion changes its setting. The what-if run is named after the setting, so none may keep the old value.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Scope {
+    /// The one that creates or alters a topic.
+    Command,
+    Producers,
+    /// The consumers of the same group.
+    Group,
+}
+
+/// A setting worth varying.
+struct Setting {
+    name: &'static str,
+    /// What can precede its value in a command, besides `NAME=`.
+    options: &'static [&'static str],
+    values: &'static [&'static str],
+    scope: Scope,
+}
+
+const ACKS: &str = "acks";
+const ACKS_OPTION: &str = "--request-required-acks";
+const STRATEGY: &str = "partition.assignment.strategy";
+/// The assignors, with the default first.
+const ASSIGNORS: [&str; 4] = [
+    "org.apache.kafka.clients.consumer.RangeAssignor",
+    "org.apache.kafka.clients.consumer.RoundRobinAssignor",
+    "org.apache.kafka.clients.consumer.StickyAssignor",
+    "org.apache.kafka.clients.consumer.CooperativeStickyAssignor",
 ];
-/// The text that precedes an `acks` value, and the text that precedes an assignor.
-const ACKS: [&str; 2] = ["--request-required-acks ", "acks="];
-const STRATEGY: &str = "partition.assignment.strategy=";
-/// The assignor classes in `org.apache.kafka.clients.consumer`, with the default first.
-const ASSIGNORS: [&str; 4] = ["RangeAssignor", "RoundRobinAssignor", "StickyAssignor", "CooperativeStickyAssignor"];
+const SWITCH: &[&str] = &["false", "true"];
+const SETTINGS: [Setting; 9] = [
+    setting(ACKS, &[ACKS_OPTION, "--acks", "request.required.acks"], &["0", "1", "all"], Scope::Producers),
+    setting("replication-factor", &["--replication-factor"], &["1", "2", "3"], Scope::Command),
+    setting("partitions", &["--partitions"], &["1", "3", "6"], Scope::Command),
+    setting("min.insync.replicas", &[], &["1", "2", "3"], Scope::Command),
+    setting("enable.idempotence", &[], SWITCH, Scope::Producers),
+    setting("enable.auto.commit", &[], SWITCH, Scope::Group),
+    setting("isolation.level", &["--isolation-level"], &["read_uncommitted", "read_committed"], Scope::Group),
+    setting("unclean.leader.election.enable", &[], SWITCH, Scope::Command),
+    setting(STRATEGY, &[], &ASSIGNORS, Scope::Group),
+];
 /// How far an input can be moved earlier or later, in milliseconds.
 const SHIFT_MS: i64 = 5_000;
 
-/// The suggested changes to one input.
-pub(crate) fn options_for(at_us: u64, input: &LabInput) -> Vec<WhatIfOption> {
-    let LabInput::Type { terminal, text } = input else { return fault_options(at_us, input) };
-    if ["fault ", "kill ", "pkill "].iter().any(|word| text.starts_with(word)) {
-        return fault_options(at_us, input);
-    }
-    let mut options = Vec::new();
-    let mut add_option = |label: String, text: String| {
-        let replacement = Some(LabInput::Type { terminal: *terminal, text });
-        options.push(WhatIfOption {
-            label,
-            variation: Variation::Input { at_us, did: input.clone(), instead: replacement },
-        });
-    };
-    for (before, name, values) in SETTINGS {
-        let Some((from, to)) = value_range(text, before) else { continue };
-        let is_current = |other: &str| other == &text[from..to] || (other == "all" && &text[from..to] == "-1");
-        for other in values.iter().filter(|other| !is_current(other)) {
-            add_option([name, "=", other].concat(), [&text[..from], other, &text[to..]].concat());
-        }
-    }
-    options
+const fn setting(
+    name: &'static str,
+    options: &'static [&'static str],
+    values: &'static [&'static str],
+    scope: Scope,
+) -> Setting {
+    Setting { name, options, values, scope }
 }
 
-/// The suggested changes to one input, including settings it left at their defaults and a change of assignor for all
-/// members of its consumer group. `is_zookeeper` is set in ZooKeeper mode.
+impl Setting {
+    /// The byte ranges of its values in a line. A line without options or a redirection is more likely a record.
+    fn value_ranges(&self, line: &str) -> Vec<Range<usize>> {
+        let mut ranges = Vec::new();
+        for name in self.options.iter().chain([&self.name]).filter(|_| line.contains(" -") || line.contains('>')) {
+            for end in word_ends(line, name) {
+                let has_value =
+                    line[end..].starts_with('=') || (name.starts_with("--") && line[end..].starts_with(' '));
+                if let Some(rest) = line.get(end + 1..).filter(|_| has_value) {
+                    let length = rest.find(|c| !is_in_word(c)).unwrap_or(rest.len());
+                    ranges.extend((length > 0).then_some(end + 1..end + 1 + length));
+                }
+            }
+        }
+        ranges
+    }
+
+    /// The line with this value. `None` if it already has it, or cannot have it.
+    fn rewrite(&self, line: &str, value: &str, is_zookeeper: bool) -> Option<String> {
+        if self.value_ranges(line).is_empty() {
+            return self.add(line, value, is_zookeeper);
+        }
+        let differs = |old: &str| old != value && (old, value) != ("-1", "all");
+        let mut text = line.to_owned();
+        while let Some(range) = self.value_ranges(&text).into_iter().find(|range| differs(&text[range.clone()])) {
+            text.replace_range(range, value);
+        }
+        (text != line).then_some(text)
+    }
+
+    /// Adds the setting to a client that has left it at its default.
+    fn add(&self, line: &str, value: &str, is_zookeeper: bool) -> Option<String> {
+        let property = |option: &str| [option, " ", self.name, "=", value].concat();
+        match self.name {
+            // Before Kafka 3.0 the default was 1.
+            ACKS if value == "all" && !is_zookeeper => None,
+            // Such a producer starts only with `acks=all`.
+            ACKS if line.contains("enable.idempotence=true") || line.contains("transactional") => None,
+            ACKS => with_arguments(line, "kafka-console-producer", &[ACKS_OPTION, " ", value].concat())
+                .or_else(|| with_arguments(line, "order-producer", &property("--property"))),
+            STRATEGY if value == ASSIGNORS[0] || line.contains("group.protocol=") => None,
+            _ if self.scope != Scope::Group || group(line).is_none() => None,
+            name => {
+                // The tool rejects a command that mixes both option names.
+                let is_old = is_zookeeper || line.contains("--consumer-property");
+                let option = if is_old { "--consumer-property" } else { "--command-property" };
+                // The sample application has `--commit` instead.
+                let sample = with_arguments(line, "order-processor", &property("--property"))
+                    .filter(|_| name != "enable.auto.commit");
+                sample.or_else(|| with_arguments(line, "kafka-console-consumer", &property(option)))
+            }
+        }
+    }
+
+    /// Whether a line gets suggestions for it: if it has the setting, and for the main setting of a console tool.
+    fn is_offered(&self, line: &str) -> bool {
+        !self.value_ranges(line).is_empty()
+            || ([ACKS, STRATEGY].contains(&self.name) && line.contains("kafka-console-"))
+    }
+
+    fn label(&self, value: &str) -> String {
+        value.rsplit_once('.').map_or_else(|| [self.name, "=", value].concat(), |(_, class)| class.to_owned())
+    }
+}
+
+/// The suggested changes to one of a run's inputs. `is_zookeeper` is set in ZooKeeper mode.
 pub(crate) fn options_in_run(
     inputs: &[(u64, &LabInput)],
     at_us: u64,
     input: &LabInput,
     is_zookeeper: bool,
 ) -> Vec<WhatIfOption> {
-    let mut options = options_for(at_us, input);
-    let LabInput::Type { terminal, text } = input else { return options };
-    if ACKS.iter().all(|before| value_range(text, before).is_none()) {
-        // Before Kafka 3.0 the default was 1.
-        for acks in ["0", "1", "all"].into_iter().filter(|acks| is_zookeeper || *acks != "all") {
-            let Some(text) = with_arguments(text, "kafka-console-producer", &[ACKS[0], acks].concat()) else { break };
-            let replacement = Some(LabInput::Type { terminal: *terminal, text });
-            let variation = Variation::Input { at_us, did: input.clone(), instead: replacement };
-            options.push(WhatIfOption { label: ["acks=", acks].concat(), variation });
+    let line = match input {
+        LabInput::Type { text, .. } if !is_fault(text) => text,
+        _ => return fault_options(at_us, input),
+    };
+    let option = |label: String, scope: Scope, rewrite: &dyn Fn(&str) -> Option<String>| {
+        let replacement = |&(other_us, other): &(u64, &LabInput)| {
+            let LabInput::Type { terminal, text } = other else { return None };
+            let is_concerned = match scope {
+                Scope::Command => (other_us, other) == (at_us, input),
+                Scope::Producers => true,
+                Scope::Group => group(text) == group(line),
+            };
+            let text = is_concerned.then(|| rewrite(text))??;
+            Some((other_us, other.clone(), LabInput::Type { terminal: *terminal, text }))
+        };
+        rewrite(line)?;
+        Some(WhatIfOption { label, variation: Variation::Inputs(inputs.iter().filter_map(replacement).collect()) })
+    };
+    let mut options = Vec::new();
+    for setting in SETTINGS.iter().filter(|setting| setting.is_offered(line)) {
+        for value in setting.values {
+            options.extend(option(setting.label(value), setting.scope, &|line| {
+                setting.rewrite(line, value, is_zookeeper)
+            }));
         }
     }
-    for assignor in ASSIGNORS.into_iter().filter(|assignor| with_assignor(text, assignor, is_zookeeper).is_some()) {
-        let member = |(at_us, other): &(u64, &LabInput)| {
-            let LabInput::Type { terminal, text: line } = other else { return None };
-            let text = with_assignor(line, assignor, is_zookeeper).filter(|_| group(line) == group(text))?;
-            Some((*at_us, (*other).clone(), LabInput::Type { terminal: *terminal, text }))
-        };
-        let variation = Variation::Inputs(inputs.iter().filter_map(member).collect());
-        options.push(WhatIfOption { label: assignor.to_owned(), variation });
-    }
-    options.extend(idempotent_group(inputs, text));
+    let idempotent =
+        |line: &str| with_arguments(line, "order-processor", "--idempotent").filter(|_| !line.contains("--idempotent"));
+    options.extend(option("--idempotent".to_owned(), Scope::Group, &idempotent));
     options
 }
 
-/// The change that makes all sample consumers of this one's group ignore repeats.
-fn idempotent_group(inputs: &[(u64, &LabInput)], text: &str) -> Option<WhatIfOption> {
-    let rewrite =
-        |line: &str| with_arguments(line, "order-processor", "--idempotent").filter(|_| !line.contains("--idempotent"));
-    let member = |(at_us, other): &(u64, &LabInput)| {
-        let LabInput::Type { terminal, text: line } = other else { return None };
-        let text = rewrite(line).filter(|_| group(line) == group(text))?;
-        Some((*at_us, (*other).clone(), LabInput::Type { terminal: *terminal, text }))
-    };
-    let variation = Variation::Inputs(inputs.iter().filter_map(member).collect());
-    rewrite(text).map(|_| WhatIfOption { label: "--idempotent".to_owned(), variation })
+/// Whether a line is a fault. One that restarts a client with other settings is not.
+fn is_fault(line: &str) -> bool {
+    ["fault ", "kill ", "pkill "].iter().any(|word| line.starts_with(word)) && Form::from_line(line).is_none()
 }
 
-/// Rewrites a consumer command to use this assignor. Returns `None` if it already does, or cannot have one.
-fn with_assignor(text: &str, assignor: &str, is_zookeeper: bool) -> Option<String> {
-    let class = ["org.apache.kafka.clients.consumer.", assignor].concat();
-    if let Some((from, to)) = value_range(text, STRATEGY) {
-        return (text[from..to] != class).then(|| [&text[..from], &class, &text[to..]].concat());
-    }
-    if assignor == ASSIGNORS[0] || group(text).is_none() || text.contains("group.protocol=") {
-        return None;
-    }
-    // The tool rejects a command that mixes both option names.
-    let option = if is_zookeeper || text.contains("--consumer-property") {
-        "--consumer-property "
-    } else {
-        "--command-property "
-    };
-    with_arguments(text, "kafka-console-consumer", &[option, STRATEGY, &class].concat())
-}
-
-fn group(text: &str) -> Option<&str> {
-    value_range(text, "--group ").map(|(from, to)| &text[from..to])
+fn group(line: &str) -> Option<String> {
+    let value = word_ends(line, "--group").next().and_then(|end| line.get(end + 1..))?;
+    let (words, rest) = shell::words(value);
+    // The value of a variable is unknown, but equal text means the same group.
+    words.into_iter().next().or_else(|| rest.split(' ').next().map(str::to_owned))
 }
 
 /// Inserts arguments directly after a tool's name, because pipes or other commands may follow on the line.
@@ -131,12 +191,15 @@ fn with_arguments(text: &str, tool: &str, arguments: &str) -> Option<String> {
     Some([&text[..end], " ", arguments, &text[end..]].concat())
 }
 
-/// The byte range of the value that follows `before`.
-fn value_range(text: &str, before: &str) -> Option<(usize, usize)> {
-    let is_word = |at: usize| at == 0 || matches!(text.as_bytes()[at - 1], b' ' | b',' | b'"' | b'\'');
-    let at = text.match_indices(before).map(|(at, _)| at).find(|at| is_word(*at))? + before.len();
-    let length = text[at..].find([' ', ',', '"', '\'', ';']).unwrap_or(text.len() - at);
-    (length > 0).then_some((at, at + length))
+/// Whether a character can be part of an option, of a setting's name or value, or of a topic's name.
+fn is_in_word(c: char) -> bool {
+    c.is_alphanumeric() || "._-".contains(c)
+}
+
+/// Where `word` ends in a line, wherever it is not part of a longer one.
+fn word_ends<'a>(line: &'a str, word: &'a str) -> impl Iterator<Item = usize> + 'a {
+    let starts = line.match_indices(word).map(|(at, _)| at).filter(|at| !line[..*at].ends_with(is_in_word));
+    starts.map(|at| at + word.len()).filter(|end| !line[*end..].starts_with(is_in_word))
 }
 
 /// The suggested changes to a fault: omit it, or move it earlier or later.
@@ -176,18 +239,18 @@ pub(crate) fn cluster_options(seed: u64) -> Vec<WhatIfOption> {
     ]
 }
 
-/// Finds the change that applies a setting such as `acks=all`. Prefers the latest command that contains `topic`, and
-/// falls back to a cluster-wide change.
-pub(crate) fn option_for_setting<'d>(
-    inputs: impl Iterator<Item = (u64, &'d LabInput)>,
-    topic: &str,
+/// Finds the change that applies a setting such as `acks=all`. Prefers that of the latest command up to `until_us` that names
+/// `topic`, and falls back to a cluster-wide change.
+pub(crate) fn option_for_setting(
+    inputs: &[(u64, &LabInput)],
+    (topic, until_us): (&str, u64),
     setting: &str,
     is_zookeeper: bool,
 ) -> Option<WhatIfOption> {
-    let mentions_topic = |input: &LabInput| matches!(input, LabInput::Type { text, .. } if text.contains(topic));
-    let inputs = Vec::from_iter(inputs);
-    let own = inputs.iter().rev().filter(|(_, input)| mentions_topic(input));
-    let typed = own.flat_map(|(at_us, input)| options_in_run(&inputs, *at_us, input, is_zookeeper));
+    let names_topic = |line: &str| topic.is_empty() || word_ends(&line.replace(r"\.", "."), topic).next().is_some();
+    let earlier = inputs.iter().rev().filter(|(at_us, _)| *at_us <= until_us);
+    let own = earlier.filter(|(_, input)| matches!(input, LabInput::Type { text, .. } if names_topic(text)));
+    let typed = own.flat_map(|(at_us, input)| options_in_run(inputs, *at_us, input, is_zookeeper));
     typed.chain(cluster_options(0)).find(|option| option.label == setting)
 }
 
@@ -195,6 +258,26 @@ pub(crate) fn option_for_setting<'d>(
 mod tests {
     use super::*;
     use ottla_view::NodeAction;
+
+    fn options_for(at_us: u64, input: &LabInput) -> Vec<WhatIfOption> {
+        options_in_run(&[(at_us, input)], at_us, input, false)
+    }
+
+    /// The new lines of the change that Why? offers for the topic `tips`, for a cause just after the line `cause`.
+    fn fixed(lines: &[&str], cause: u64, setting: &str) -> Vec<String> {
+        let lines = Vec::from_iter(lines.iter().map(|text| LabInput::Type { terminal: 0, text: (*text).to_owned() }));
+        let option = option_for_setting(&Vec::from_iter((0..).zip(&lines)), ("tips", cause), setting, false);
+        option.as_ref().map(new_lines).unwrap_or_default()
+    }
+
+    fn new_lines(option: &WhatIfOption) -> Vec<String> {
+        let Variation::Inputs(all) = &option.variation else { return vec![option.label.clone()] };
+        let line = |(.., new): &(u64, LabInput, LabInput)| match new {
+            LabInput::Type { text, .. } => text.clone(),
+            other => panic!("{other:?}"),
+        };
+        all.iter().map(line).collect()
+    }
 
     #[test]
     fn an_option_changes_one_value_in_the_command() {
@@ -226,36 +309,53 @@ mod tests {
         ];
         for (line, expected) in table {
             let options = options_for(7, &LabInput::Type { terminal: 1, text: line.to_owned() });
-            let found: Vec<_> = options
-                .iter()
-                .map(|option| match &option.variation {
-                    Variation::Input { at_us: 7, instead: Some(LabInput::Type { terminal: 1, text }), .. } => {
-                        (option.label.as_str(), text.as_str())
-                    }
-                    other => panic!("{other:?}"),
-                })
-                .collect();
-            assert_eq!(found, expected, "{line}");
+            let found =
+                Vec::from_iter(options.iter().map(|option| (option.label.as_str(), new_lines(option).concat())));
+            assert_eq!(
+                found,
+                Vec::from_iter(expected.iter().map(|(label, new)| (*label, (*new).to_owned()))),
+                "{line}"
+            );
         }
     }
 
     #[test]
-    fn a_suggested_setting_changes_the_last_command_for_its_topic() {
-        let typed = |text: &str| LabInput::Type { terminal: 0, text: text.to_owned() };
-        let inputs = ["w --topic tips acks=1", "w --topic tips acks=0", "w --topic other acks=0", "ls"].map(typed);
-        let find = |setting: &str| {
-            option_for_setting([1, 2, 3, 4].into_iter().zip(&inputs), "tips", setting, false)
-                .map(|option| option.variation)
-        };
-        let replacement = Some(typed("w --topic tips acks=all"));
-        assert_eq!(find("acks=all"), Some(Variation::Input { at_us: 2, did: inputs[1].clone(), instead: replacement }));
-        assert!(matches!(find("min.insync.replicas=2"), Some(Variation::Setting { .. })));
-        assert_eq!(find("replication-factor=3"), None);
+    fn a_setting_of_producers_changes_in_all_of_them() {
+        let lines = [
+            "order-producer --topic other --property=acks=0 & kcat -P -X request.required.acks=1",
+            "kill 7; order-producer --topic tips --property acks=1 &",
+            "acks=1 is only a record",
+            "order-producer --topic tips",
+            "kill 8; kill -CONT 8; order-producer --topic tips --property acks=1 --property 'client.id=a b' &",
+        ];
+        let expected = [0, 1, 4].map(|at| lines[at].replace("acks=1", "acks=all").replace("acks=0", "acks=all"));
+        assert_eq!(fixed(&lines, 1, "acks=all"), expected);
+        assert_eq!(fixed(&lines, 4, "acks=0")[2], "order-producer --property acks=0 --topic tips");
+        assert!(fixed(&lines, 0, "acks=all").is_empty());
+    }
+
+    #[test]
+    fn a_setting_of_consumers_changes_in_their_group() {
+        let lines = [
+            "order-processor --topic tips --group 'a b' --property isolation.level=read_uncommitted",
+            "order-processor --group 'a c' --property isolation.level=read_uncommitted",
+            "order-processor --group='a b'",
+        ];
+        let added = "order-processor --property isolation.level=read_committed --group='a b'";
+        assert_eq!(fixed(&lines, 2, "isolation.level=read_committed"), [&lines[0].replace("_un", "_"), added]);
+    }
+
+    #[test]
+    fn a_setting_of_a_topic_changes_only_in_that_topic() {
+        let lines = ["t --topic tips --replication-factor 1", "t --topic tips-2 --replication-factor 1"];
+        assert_eq!(fixed(&lines, 1, "replication-factor=3"), ["t --topic tips --replication-factor 3"]);
+        assert_eq!(fixed(&lines, 1, "min.insync.replicas=2"), ["min.insync.replicas=2"]);
+        assert!(fixed(&lines, 1, "partitions=3").is_empty());
     }
 
     #[test]
     fn defaults_can_be_changed_and_a_group_changes_its_assignor_together() {
-        let strategy = |name: &str| format!("{STRATEGY}org.apache.kafka.clients.consumer.{name}Assignor");
+        let strategy = |name: &str| format!("{STRATEGY}=org.apache.kafka.clients.consumer.{name}Assignor");
         let lines = [
             "seq 3 | kafka-console-producer.sh --topic t; ls".to_owned(),
             "kafka-console-consumer.sh --group a &".to_owned(),
@@ -274,12 +374,8 @@ mod tests {
         assert_eq!([label(0, false), label(0, true)], ["acks=0 acks=1", "acks=0 acks=1 acks=all"]);
         assert_eq!(label(2, false), "RangeAssignor RoundRobinAssignor CooperativeStickyAssignor");
         assert_eq!([label(4, false), label(5, false)], ["", ""]);
-        let replacement =
-            Some(typed("seq 3 | kafka-console-producer.sh --request-required-acks 1 --topic t; ls".into()));
-        assert_eq!(
-            options(0, false)[1].variation,
-            Variation::Input { at_us: 0, did: lines[0].clone(), instead: replacement }
-        );
+        let replacement = typed("seq 3 | kafka-console-producer.sh --request-required-acks 1 --topic t; ls".into());
+        assert_eq!(options(0, false)[1].variation, Variation::Inputs(vec![(0, lines[0].clone(), replacement)]));
         let round_robin = strategy("RoundRobin");
         let both = vec![
             (

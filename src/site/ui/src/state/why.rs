@@ -47,11 +47,10 @@ impl State {
         let is_open = chain.iter().all(|cause| is_visible(&cause.event));
         findings.retain(|_| is_open && !hides_solution);
         let fix = fix.take().filter(|_| offers_what_if && is_open);
-        let until_us = latest_cause_us(chain);
-        let inputs = self.timeline.user_inputs().filter(|(at_us, _)| *at_us <= until_us);
-        let fix = fix.and_then(|setting| {
-            what_if::option_for_setting(inputs, topic(symptom, chain), &setting, self.snapshot.znodes.is_some())
-        });
+        let (inputs, cause) =
+            (Vec::from_iter(self.timeline.user_inputs()), (topic(symptom, chain), latest_cause_us(chain)));
+        let fix = fix
+            .and_then(|setting| what_if::option_for_setting(&inputs, cause, &setting, self.snapshot.znodes.is_some()));
         for cause in chain.iter_mut().filter(|cause| !is_visible(&cause.event)) {
             (cause.place, cause.event.node) = (None, None);
             (cause.event.what, cause.event.text) = (EventKind::Other, msg!(why_hidden).to_owned());

@@ -180,7 +180,6 @@ fn option_button(
 ) -> Html {
     let action = match variation {
         _ if !has_edits => WhatIfAction::Run(Box::new(variation)),
-        Variation::Input { at_us, did, instead: Some(new) } => WhatIfAction::Edit(vec![(at_us, did, new)]),
         Variation::Inputs(replacements) => WhatIfAction::Edit(replacements),
         _ => return Html::default(),
     };
