@@ -80,3 +80,68 @@ fn the_report_has_the_settings_faults_counts_and_causes() {
     }
     assert!(!report.contains("hunter2"));
 }
+
+/// The process ID of the client with this ID.
+fn pid_of(lab: &Lab, id: &str) -> u32 {
+    let setting = format!("client.id={id}");
+    lab.view().clients.iter().find(|client| client.words.contains(&setting)).unwrap().pid
+}
+
+#[test]
+fn the_report_has_the_system_and_the_faults_of_the_menus() {
+    let mut lab = ready_lab(LabConfig::default());
+    lab.apply(&LabInput::OpenTerminal);
+    let enter = |lab: &mut Lab, text: String, ms| {
+        lab.apply(&LabInput::Type { terminal: 0, text });
+        lab.run_for_ms(ms);
+    };
+    let producer = format!("order-producer {SERVER} --quiet --rate 2 --property client.id=shop");
+    let consumer =
+        |number| format!("order-processor {SERVER} --quiet --group 'a|b' --property 'client.id=c {number}' &");
+    enter(&mut lab, format!("kafka-topics.sh {SERVER} --create --topic orders --partitions 3"), 2_000);
+    enter(&mut lab, format!("{producer} & {} {} {}", consumer(1), consumer(2), consumer(3)), 5_000);
+    let [first, second, shop] = ["c 1", "c 2", "shop"].map(|id| pid_of(&lab, id));
+    enter(&mut lab, format!("kill -STOP {first}; sleep 1; kill -CONT {first}; kill -9 {second}"), 9_000);
+    enter(&mut lab, "fault restart group 'a|b'".to_owned(), 25_000);
+    enter(&mut lab, format!("kill {shop}; {producer} --property acks=1 &"), 2_000);
+    enter(&mut lab, "fault request Nonsense; fault rebalance 'a|b'; broker add".to_owned(), 1_000);
+
+    let report = lab.report();
+    for part in ["producers: 1, consumers: 3\n", ": 3 × `order-processor` on `orders`", r"| `orders` to `a\|b` |"] {
+        assert!(report.contains(part), "{part}: {report}");
+    }
+    let producers = Vec::from_iter(report.lines().filter(|line| line.contains("1 × `order-producer`")));
+    assert!(matches!(producers[..], [old, new] if old.contains(" to 0:4") && new.contains("`acks=1`")), "{report}");
+    let section = report.split("## ").find_map(|section| section.strip_prefix("Faults\n\n")).unwrap();
+    let faults = Vec::from_iter(section.lines().filter_map(|line| line.splitn(3, ' ').nth(2)));
+    let expected = [
+        "`c 1` was paused",
+        "`c 1` was resumed",
+        "`c 2` was killed",
+        r"a rolling restart of the consumers of a\|b began",
+        "`c 1` was stopped",
+        "`c 1` was started again",
+        "`c 3` was stopped",
+        "`c 3` was started again",
+        "`shop` was stopped",
+        "`shop` was started again",
+    ];
+    assert_eq!(faults[..expected.len()], expected, "{report}");
+    assert!(
+        matches!(faults[expected.len()..], [rebalance, "broker 4: added", "broker 4: starting"] if rebalance.contains("rebalance")),
+        "{report}"
+    );
+}
+
+#[test]
+fn names_and_records_stay_text_in_the_report() {
+    let mut lab = ready_lab(LabConfig::default());
+    let topic = "--create --topic small --config max.message.bytes=70";
+    SHELL.ok(&mut lab, &format!("kafka-topics.sh {SERVER} {topic}"));
+    SHELL.run(&mut lab, r"printf 'a\r\r# Heading <b>x</b>\n' | kcat -b localhost:9092 -P -t small");
+    SHELL.run(&mut lab, &format!("echo x | kafka-console-producer.sh {SERVER} --topic '<b>bad</b>**x**'"));
+    let report = lab.report();
+    assert!(report.contains("`a  # Heading <b>x</b>`"), "{report}");
+    assert!(report.contains("- **`<b>bad</b>**x**`: 1 refused.**"), "{report}");
+    assert!(report.contains(r"\<b>bad\</b>\*\*x\*\*"), "{report}");
+}

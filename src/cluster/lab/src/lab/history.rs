@@ -3,7 +3,7 @@
 use super::Lab;
 use crate::{
     machines::faults::FaultReport,
-    observers::history::{Action, ActionId, InjectedFault},
+    observers::history::{Action, ActionId, InjectedFault, Intervention},
 };
 use ottla_view::{LabInput, NodeAction};
 use ottla_world::{Fault, Signal, TraceEvent};
@@ -41,6 +41,13 @@ impl Lab {
                     self.history.push(self.now(), Action::Fault(InjectedFault { input, was_controller, led }));
                 }
             }
+        }
+    }
+
+    /// Records what a command has done, unless it belongs to a lesson's setup.
+    pub(super) fn record_intervention(&mut self, text: String) {
+        if !self.shells.is_empty() {
+            self.history.record_intervention(self.now(), Intervention::Command(text));
         }
     }
 

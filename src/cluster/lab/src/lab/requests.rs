@@ -4,7 +4,10 @@ use super::{
     Lab,
     faults::{exit_with, requests::wait},
 };
-use crate::machines::{docker, hosts};
+use crate::{
+    machines::{NodeKind, docker, hosts},
+    messages::msg,
+};
 use ottla_view::EditRequest;
 use ottla_world::{HostRequest, Pid};
 
@@ -16,6 +19,20 @@ impl Lab {
         if let Some((code, text)) = self.respond(pid, request) {
             self.machines.world.answer(pid, code, text);
         }
+    }
+
+    /// The exit code and output of the `broker` command.
+    fn resize(&mut self, args: &[String]) -> (u8, String) {
+        let brokers = |lab: &Lab| Vec::from_iter(lab.cluster().ids(NodeKind::Broker));
+        let (before, result) = (brokers(self), self.machines.run_broker_command(args));
+        let after = brokers(self);
+        if let Some(id) = after.iter().find(|id| !before.contains(id)) {
+            self.record_intervention(msg!(report_broker_added, id));
+        }
+        if let Some(id) = before.iter().find(|id| !after.contains(id)) {
+            self.record_intervention(msg!(report_broker_removed, id));
+        }
+        result.map_or_else(|text| (1, format!("broker: {text}\n")), |text| (0, text + "\n"))
     }
 
     /// The exit code and output, or `None` if the process continues as a server or gets its response later.
@@ -34,10 +51,7 @@ impl Lab {
                     args => Some(exit_with(self.run_fault_line(args))),
                 }
             }
-            HostRequest::Broker(args) => Some(match self.machines.run_broker_command(&args) {
-                Ok(text) => (0, text + "\n"),
-                Err(text) => (1, format!("broker: {text}\n")),
-            }),
+            HostRequest::Broker(args) => Some(self.resize(&args)),
             HostRequest::Jmx { port, with_requests } => Some(self.answer_jmx(&port, with_requests)),
             HostRequest::MachineTool { name, args } => hosts::answer(&mut self.machines, pid, &name, &args),
             HostRequest::StartKafka { file, properties } => {

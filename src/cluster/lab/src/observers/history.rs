@@ -6,9 +6,9 @@ use crate::observers::{programs::terminal_of, xray::Xray};
 use ottla_collections::OrderedMap;
 use ottla_shell::{Shell, WRAPPERS};
 use ottla_view::LabInput;
-use ottla_world::{ExitStatus, Pid, Time, TraceEvent, World};
+use ottla_world::{ExitStatus, Pid, Signal, Time, TraceEvent, World};
 use serde::{Deserialize, Serialize};
-use std::sync::Arc;
+use std::{collections::VecDeque, sync::Arc};
 
 /// The maximum number of actions to store. Older ones are dropped, except for programs that still run.
 const MAX_ACTIONS: usize = 2_000;
@@ -81,6 +81,15 @@ pub struct InjectedFault {
     pub led: Vec<(String, i32)>,
 }
 
+/// A fault that is no [`Action`], because lessons do not judge it.
+#[derive(Clone, Debug)]
+pub(crate) enum Intervention {
+    /// A signal to a process.
+    Signal(Pid, Signal),
+    /// What the lab did for a `fault` or `broker` command.
+    Command(String),
+}
+
 /// The most recent actions. Checkpoints share the ones that no longer change.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct History {
@@ -88,6 +97,7 @@ pub(crate) struct History {
     running: OrderedMap<Pid, ActionId>,
     unconnected: OrderedMap<Pid, ActionId>,
     count: u64,
+    interventions: Arc<VecDeque<(Time, Intervention)>>,
     /// The files that the learner changed, each with the last action before the change and the process that made it.
     edits: Arc<OrderedMap<String, (ActionId, Option<Pid>)>>,
     /// The console's latest view and when it was refreshed. Browsing is not an input, so a replay does not have it.
@@ -107,6 +117,19 @@ impl History {
             }
         }
         id
+    }
+
+    pub(crate) fn record_intervention(&mut self, at: Time, intervention: Intervention) {
+        let all = Arc::make_mut(&mut self.interventions);
+        if all.len() == MAX_ACTIONS {
+            all.pop_front();
+        }
+        all.push_back((at, intervention));
+    }
+
+    /// The most recent interventions, oldest first.
+    pub(crate) fn interventions(&self) -> impl Iterator<Item = &(Time, Intervention)> {
+        self.interventions.iter()
     }
 
     pub(crate) fn observe(&mut self, world: &World, shells: &[Pid], xray: &Xray, event: &TraceEvent) {
@@ -137,6 +160,9 @@ impl History {
                     // The files of a client or server, such as its state directory, are not the learner's work.
                     Arc::make_mut(&mut self.edits).retain(|_, (_, writer)| *writer != Some(*to));
                 }
+            }
+            TraceEvent::Signalled { at, pid, signal } if !shells.is_empty() => {
+                self.record_intervention(*at, Intervention::Signal(*pid, *signal));
             }
             TraceEvent::Exited { at, pid, status } => {
                 self.unconnected.remove(pid);

@@ -57,6 +57,7 @@ impl Lab {
 
     /// Logs a fault that has no corresponding [`LabInput`]. `group` is the group that it causes to rebalance.
     fn log_fault(&mut self, text: String, group: Option<&str>) {
+        self.record_intervention(text.clone());
         self.activity.log_injected_fault(self.machines.world.now(), text, group);
     }
 

@@ -40,16 +40,18 @@ pub(crate) struct RollingRestart {
 
 impl Lab {
     pub(crate) fn begin_restart(&mut self, pid: Pid, words: &[&str]) -> Result<(), String> {
-        let members: VecDeque<Member> = match words {
+        let (members, text): (VecDeque<Member>, _) = match words {
             ["brokers"] => {
-                self.cluster().ids(NodeKind::Broker).filter(|id| self.node_is_alive(*id)).map(Member::Broker).collect()
+                let brokers = self.cluster().ids(NodeKind::Broker).filter(|id| self.node_is_alive(*id));
+                (brokers.map(Member::Broker).collect(), msg!(report_restart_brokers).to_owned())
             }
-            ["group", group] => self.consumers_in(group)?,
+            ["group", group] => (self.consumers_in(group)?, msg!(report_restart_group, group)),
             _ => return Err(msg!(fault_restart_usage).to_owned()),
         };
         if members.is_empty() {
             return Err(msg!(fault_restart_nothing).to_owned());
         }
+        self.record_intervention(text);
         let (count, now) = (members.len(), self.now());
         self.restarts.push(RollingRestart { pid, members, count, stage: Stage::Due, since: now, next_poll: now });
         Ok(())

@@ -28,6 +28,7 @@ pub(super) fn run(lab: &mut Lab, words: &[&str]) -> Result<String, String> {
         ["cancel", id] => {
             let number = lab.request_fault(id)?.id;
             cancel(lab, Some(number));
+            lab.record_intervention(msg!(report_cancelled, number));
             lab.request_fault(id).map(text::status)
         }
         ["disconnect", client_id @ ..] if !client_id.is_empty() => disconnect(lab, &client_id.join(" ")),
@@ -44,6 +45,7 @@ fn arm(lab: &mut Lab, words: &[&str]) -> Result<String, String> {
         all.remove(all.iter().position(|old| !old.is_armed()).ok_or_else(|| msg!(fault_too_many, most = MAX_FAULTS))?);
     }
     all.push(fault);
+    lab.record_intervention(reply.clone());
     Ok(reply + "\n")
 }
 

@@ -1,41 +1,26 @@
 //! A run's settings, faults, counts and causes, as Markdown for a post-mortem. It quotes no command that could hold a password.
 
+mod clients;
+
 use crate::{
     lab::Lab,
     machines::NodeKind,
     messages::msg,
-    observers::history::{Action, ActionId},
+    observers::history::{Action, ActionId, Intervention},
 };
-use ottla_collections::{OrderedMap, OrderedSet};
-use ottla_view::{CountKind, CountRow, LabInput, LinkAction, NodeAction, Reader, Symptom};
-use ottla_world::{Fault, Signal};
+use ottla_collections::{OrderedMap, OrderedSet, StableSort};
+use ottla_text::markdown::{self, code};
+use ottla_view::{CountKind, CountRow, LabInput, LinkAction, Reader, Symptom};
+use ottla_world::Time;
 use std::fmt::Write as _;
-
-/// The client settings that decide what is lost or repeated.
-const SETTINGS: [&str; 13] = [
-    "acks",
-    "enable.idempotence",
-    "retries",
-    "delivery.timeout.ms",
-    "transactional.id",
-    "group.id",
-    "group.protocol",
-    "auto.offset.reset",
-    "isolation.level",
-    "max.poll.records",
-    "max.poll.interval.ms",
-    "session.timeout.ms",
-    "partition.assignment.strategy",
-];
-/// The options of the sample applications that do so.
-const OPTIONS: [&str; 4] = ["--rate", "--count", "--commit", "--work-ms"];
 
 const HARMS: [CountKind; 3] = [CountKind::Lost, CountKind::Twice, CountKind::Refused];
 const MAX_RECORDS: usize = 50;
 
-/// Text as code, in which nothing is markup, even in a table.
-fn code(text: &str) -> String {
-    format!("`{}`", text.replace(['`', '|', '\n'], " "))
+/// A time as minutes and seconds.
+fn clock(at: Time) -> String {
+    let seconds = at.as_millis() / 1000;
+    format!("{}:{:02}", seconds / 60, seconds % 60)
 }
 
 impl Lab {
@@ -46,10 +31,10 @@ impl Lab {
 
     /// The report on the run so far.
     pub fn report(&self) -> String {
-        let rows = self.counts();
+        let (rows, clients) = (self.counts(), self.report_clients());
         let sections = [
-            (msg!(report_settings), self.report_settings(&rows)),
-            (msg!(report_faults), self.report_faults()),
+            (msg!(report_settings), self.report_settings(&rows) + &clients::list(&clients)),
+            (msg!(report_faults), self.report_faults(&clients)),
             (msg!(report_counts), count_table(&rows)),
             (msg!(report_causes), self.report_causes(&rows)),
             (msg!(report_records), self.report_records(&rows)),
@@ -107,51 +92,18 @@ impl Lab {
                 msg!(report_topic, topic = code(&topic.name), partitions = topic.partitions.len(), replicas, settings)
             );
         }
-        let mut clients: OrderedMap<String, u32> = OrderedMap::new();
-        // A shell that replaces itself with its last command has that command's process.
-        for command in self.activity.commands().iter().filter(|command| !command.line.starts_with("bash ")) {
-            let Some(behavior) = self.activity.behavior(command.pid) else { continue };
-            let settings = behavior.producer.iter().chain(&behavior.consumer).flat_map(|setup| &setup.settings);
-            let settings = settings.filter(|(name, value)| SETTINGS.contains(name) && !value.is_empty());
-            let mut parts = Vec::from_iter(settings.map(|(name, value)| code(&format!("{name}={value}"))));
-            let words = Vec::from_iter(command.line.split(' '));
-            if !parts.is_empty() {
-                parts.extend(
-                    words.windows(2).filter(|pair| OPTIONS.contains(&pair[0])).map(|pair| code(&pair.join(" "))),
-                );
-                parts.extend(words.contains(&"--idempotent").then(|| code("--idempotent")));
-                *clients.entry(format!("{}: {}", code(words[0]), parts.join(", "))).or_default() += 1;
-            }
-        }
-        clients.iter().for_each(|(client, count)| _ = writeln!(text, "- {count} \u{d7} {client}"));
         text
     }
 
     /// The faults of nodes and links, each with its time. Links that change together are one.
-    fn cluster_faults(&self) -> Vec<(u64, String)> {
-        let (mut inputs, mut faults) = (Vec::new(), Vec::new());
-        for (id, action) in self.actions_after(ActionId::default()) {
-            match action {
-                Action::Fault(fault) => inputs.push((id.at_us, fault.input.clone())),
-                Action::Program(run) if run.command.starts_with("fault re") => {
-                    faults.push((id.at_us, code(&run.command)))
-                }
-                _ => {}
-            }
-        }
-        // The shell's `kill` is no action of its own.
-        for fault in self.activity.node_faults() {
-            let action = match fault.fault {
-                Fault::Signal { signal: Signal::Kill, .. } => NodeAction::Kill,
-                Fault::Signal { signal: Signal::Terminate, .. } => NodeAction::Stop,
-                Fault::Signal { signal: Signal::Stop, .. } => NodeAction::Pause,
-                Fault::Signal { signal: Signal::Continue, .. } => NodeAction::Resume,
-                _ => continue,
-            };
-            inputs.push((fault.at.as_micros(), LabInput::Node { node: fault.node, action }));
-        }
-        let link = |(at_us, input): &(u64, LabInput)| {
-            if let LabInput::Link { action, .. } = input { Some((*at_us, *action)) } else { None }
+    fn cluster_faults(&self) -> Vec<(Time, String)> {
+        let inputs = self.actions_after(ActionId::default()).filter_map(|(id, action)| match action {
+            Action::Fault(fault) => Some((id.at(), &fault.input)),
+            _ => None,
+        });
+        let (inputs, mut faults) = (Vec::from_iter(inputs), Vec::new());
+        let link = |(at, input): &(Time, &LabInput)| {
+            if let LabInput::Link { action, .. } = input { Some((*at, *action)) } else { None }
         };
         for same in inputs.chunk_by(|a, b| link(a).is_some() && link(a) == link(b)) {
             // Both directions of a link have the same text.
@@ -170,23 +122,17 @@ impl Lab {
         }
     }
 
-    fn report_faults(&self) -> String {
-        let mut faults = self.cluster_faults();
-        for command in self.activity.commands().iter().filter(|it| {
-            self.activity.behavior(it.pid).is_some_and(|it| it.producer.is_some() || it.consumer.is_some())
-        }) {
-            let words = || command.line.split(' ');
-            let name =
-                code(words().find_map(|word| word.strip_prefix("client.id=")).or(words().next()).unwrap_or_default());
-            let end = command.ended.filter(|(_, code)| *code != 0);
-            faults.extend(end.map(|(at, code)| (at.as_micros(), msg!(report_client_ended, name, code))));
+    fn report_faults(&self, clients: &[clients::Client<'_>]) -> String {
+        let mut faults = Vec::new();
+        for (at, intervention) in self.history.interventions() {
+            if let Intervention::Command(text) = intervention {
+                faults.push((*at, one_line(text)));
+            }
         }
-        ottla_collections::StableSort::stable_sort_by_key(&mut faults[..], |(at_us, _)| *at_us);
-        let line =
-            |(at_us, text): &(u64, String)| format!("- {}:{:02} {text}\n", at_us / 60_000_000, at_us / 1_000_000 % 60);
-        let mut lines = Vec::from_iter(faults.iter().map(line));
-        lines.dedup();
-        lines.concat()
+        faults.extend(self.cluster_faults().into_iter().chain(clients::faults(clients)));
+        faults.stable_sort_by_key(|(at, _)| *at);
+        let line = |(at, text): &(Time, String)| format!("- {} {text}\n", clock(*at));
+        faults.iter().map(line).collect()
     }
 
     fn report_causes(&self, rows: &[CountRow]) -> String {
@@ -195,20 +141,18 @@ impl Lab {
             for kind in [CountKind::Lost, CountKind::Twice, CountKind::Refused, CountKind::Waiting] {
                 let why = self.why(&Symptom::Count(row.topic.clone(), row.reader.clone(), kind));
                 for finding in why.into_iter().flat_map(|why| why.findings) {
-                    let line = format!(
-                        "- **{}: {} {}.** {} {}",
-                        row_name(row),
-                        finding.records,
-                        label(kind),
-                        finding.text,
-                        finding.advice
-                    );
-                    _ = writeln!(text, "{}", line.trim_end().replace('<', "\\<").replace('[', "\\["));
+                    let cause = one_line(&format!("{} {}", finding.text, finding.advice));
+                    _ = writeln!(text, "- **{}: {} {}.** {cause}", row_name(row), finding.records, label(kind));
                 }
             }
         }
         text
     }
+}
+
+/// A sentence, which may quote any name, as part of a list item.
+fn one_line(sentence: &str) -> String {
+    markdown::text(&sentence.replace(char::is_control, " "))
 }
 
 fn row_name(row: &CountRow) -> String {
@@ -232,6 +176,7 @@ fn count_table(rows: &[CountRow]) -> String {
         CountKind::Processed if !row.sees_processing => msg!(report_received, count = row.counts[kind]),
         _ => row.counts[kind].to_string(),
     };
-    let body: String = rows.iter().map(|row| line(row_name(row), CountKind::ALL.map(|kind| cell(row, kind)))).collect();
+    let name = |row| row_name(row).replace('|', r"\|");
+    let body: String = rows.iter().map(|row| line(name(row), CountKind::ALL.map(|kind| cell(row, kind)))).collect();
     if rows.is_empty() { body } else { head + &body }
 }
