@@ -44,7 +44,7 @@ async function boot() {
     ottlaPythonStatus: showPythonStatus,
     ottlaReload: reloadWithUpdate,
     ottlaDefine: (/** @type {keyof typeof ELEMENTS} */ tag) => ELEMENTS[tag](),
-    ottlaConfirmLink: async (/** @type {string} */ link) => (await import('./passwords/warning.js')).confirmLink(link),
+    ottlaConfirmShare: async (/** @type {[object, string, string, string, boolean]} */ ...texts) => (await import('./passwords/warning.js')).confirmShare(...texts),
     ottlaConfirmDownload: async (/** @type {[string, Blob]} */ ...file) => (await import('./passwords/warning.js')).confirmDownload(...file),
     // The Code view's mount point reports a failed download.
     ottlaCodeTask: (/** @type {[string, string, string]} */ ...task) => loadCode().then((view) => view.perform(...task), () => {}),

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { scanDownload, scanLink } from '../../www/passwords/scan.js';
+import { scanDownload, scanLink, scanShare } from '../../www/passwords/scan.js';
 import { zip } from '../../www/zip.js';
 import '../passwords/passwords.test.mjs';
 import { mainMenu, terminalMenu } from './controls.mjs';
@@ -48,6 +48,11 @@ test('every part of a run is searched, in a file and in a link', async () => {
   assert.deepEqual(await scanLink(`1.${gzipSync(comparison).toString('base64url')}`), expected);
 });
 
+test('the message and the report are searched even if the run has no link', async () => {
+  const found = await scanShare('', SECRET, '- lost: `order=1 password=`, `order=2 token=hunter2`');
+  assert.deepEqual(found, [{ place: 'message', name: 'sasl.password' }, { place: 'report', name: 'token' }]);
+});
+
 test('archives, saved labs and damaged files are searched', async () => {
   const found = (path) => [{ place: 'file', path, line: 2, name: 'sasl.password' }];
   assert.deepEqual(await scanDownload('a.zip', new Blob(zip([['a.py', 'pass'], ['b.conf', `\n${SECRET}`]]))), found('b.conf'));
@@ -67,6 +72,14 @@ test('Share and the downloads ask first, and do not repeat the password', async 
   await type(page, 1, 'echo password | grep password=');
   await idle(page, 1);
   await mainMenu(page, 'Share');
+  await link.waitFor();
+  await page.getByLabel('Message for the recipient').fill(`Use ${SECRET}`);
+  await warning.getByText('The run\'s message: sasl.password').waitFor();
+  await press('Cancel');
+  await page.getByText('The message contains a password').waitFor();
+  assert.equal(await link.or(page.getByRole('button', { name: /^Copy/ })).and(page.locator('.share *')).count(), 0);
+  await shot(page, 'passwords-message');
+  await page.getByLabel('Message for the recipient').fill('Use your own');
   await link.waitFor();
   await page.keyboard.press('Escape');
 

@@ -2,9 +2,10 @@
 import assert from 'node:assert/strict';
 import { readFile, readdir } from 'node:fs/promises';
 import { test } from 'node:test';
-import { promptName, secretName } from '../../www/passwords/find.js';
+import { promptName, secretNames } from '../../www/passwords/find.js';
 import { option, quote } from '../../www/shared/quote.js';
 
+const secretName = (line) => secretNames(line)[0];
 const ROOT = new URL('../../', import.meta.url);
 const read = (path) => readFile(new URL(path, ROOT), 'utf8');
 
@@ -21,6 +22,15 @@ function unwrap(line) {
 test('secrets are told from mentions of the word', async () => {
   const cases = (await read('tests/passwords/lines.txt')).split('\n').filter((line) => line.includes('\t')).map((line) => line.split('\t'));
   assert.deepEqual(cases.map(([, line]) => [secretName(line) ?? '-', line]), cases);
+});
+
+test('every secret of a line is named, but no part of one', () => {
+  for (const [line, names] of [
+    ['kcat -X sasl.password=hunter2 -X ssl.key.password=hunter3 -L', ['sasl.password', 'ssl.key.password']],
+    ["kafka-configs.sh --add-config 'ssl.key.password=a1,ssl.keystore.password=b2'", ['ssl.key.password', 'ssl.keystore.password']],
+    ['PlainLoginModule required password="a my.secret=b" user_shop="c";', ['password', 'user_shop']],
+    ['echo "password=\\"a my.secret=b\\"" API_TOKEN=c', ['password', 'API_TOKEN']],
+  ]) assert.deepEqual(secretNames(line), names, line);
 });
 
 test('nothing that a lesson or a starting point types is a secret', async () => {

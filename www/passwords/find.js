@@ -9,6 +9,10 @@ import {
 const MARK = '‸';
 /** How much of a line the patterns see on each side of a value's start. */
 const CONTEXT = 2048;
+/** Keeps a file that is one long line quick. */
+const MAX_IN_LINE = 20;
+/** A value up to its closing quote, or to the next word or list item. */
+const VALUE = /^(?:\\".*?\\"|"(?:[^"\\]|\\.)*"|'[^']*'|[^\s,]*)/;
 
 /** @type {(patterns: RegExp[], text: string) => boolean} */
 const matchesAny = (patterns, text) => patterns.some((pattern) => pattern.test(text));
@@ -27,19 +31,25 @@ function isSecret(line, start) {
 }
 
 /**
- * The name of the first secret in a line. A later match could be a part of that secret's value.
+ * The names of the secrets in a line. A match inside a secret's value is left out, because its name is a part of that secret.
  * @param {string} line
- * @returns {string | undefined}
+ * @returns {string[]}
  */
-export function secretName(line) {
-  if (!CANDIDATE.test(line)) return undefined;
+export function secretNames(line) {
+  if (!CANDIDATE.test(line)) return [];
   const text = line.replace(SEARCH, ' ').replaceAll(MARK, '_');
   const matches = (/** @type {RegExp[]} */ patterns) => patterns.flatMap((pattern) => [...text.matchAll(pattern)])
-    .map((match) => ({ name: match.groups?.name ?? '', start: match.index + match[0].length }));
+    .map((match) => ({ name: match.groups?.name ?? '', at: match.index + match[0].indexOf(match.groups?.name ?? ''), start: match.index + match[0].length }));
   const assigned = matches(ASSIGNMENTS).filter(({ name }) => matchesAny(SECRET_NAMES, name));
-  return [...assigned, ...matches(CREDENTIALS), ...matches(JAAS.test(text) ? [JAAS_USER] : [])]
-    .sort((a, b) => a.start - b.start)
-    .find(({ start }) => isSecret(text, start))?.name;
+  const all = [...assigned, ...matches(CREDENTIALS), ...matches(JAAS.test(text) ? [JAAS_USER] : [])].sort((a, b) => a.start - b.start);
+  const names = [];
+  let end = 0;
+  for (const { name, at, start } of all) {
+    if (at < end || names.length === MAX_IN_LINE || !isSecret(text, start)) continue;
+    names.push(name);
+    end = start + (VALUE.exec(text.slice(start, start + CONTEXT))?.[0].length ?? 0);
+  }
+  return names;
 }
 
 /**
@@ -59,10 +69,7 @@ export function promptName(command, answer) {
  */
 export function findSecrets(text) {
   if (!CANDIDATE.test(text)) return [];
-  return text.split(/\r\n?|\n/).flatMap((line, index) => {
-    const name = secretName(line);
-    return name ? [{ line: index + 1, name }] : [];
-  });
+  return text.split(/\r\n?|\n/).flatMap((line, index) => secretNames(line).map((name) => ({ line: index + 1, name })));
 }
 
 /**

@@ -17,6 +17,7 @@ export type Variables = {
   'passwords-link-title': never;
   'passwords-message': never;
   'passwords-more': 'count';
+  'passwords-report': never;
   'passwords-script': never;
   'passwords-settings': never;
   'passwords-stored': never;

@@ -11,7 +11,7 @@ import { asciiText, findSecrets, promptName } from './find.js';
  * Where a secret is. `name` is its setting; a binary key store has none.
  * @typedef {{ place: 'typed', terminal: number, line: number, name: string }
  *   | { place: 'file', path: string, line: number, name: string }
- *   | { place: 'editor' | 'script' | 'settings' | 'message' | 'stored', name: string }
+ *   | { place: 'editor' | 'script' | 'settings' | 'message' | 'report' | 'stored', name: string }
  *   | { place: 'key-store', path: string }} Finding
  */
 
@@ -24,7 +24,7 @@ const ZIP_ENTRY = 0x04034b50;
 
 const fromBase64 = (/** @type {string} */ text) => Uint8Array.from(atob(text), (char) => char.charCodeAt(0));
 
-/** @type {(place: 'editor' | 'script' | 'settings' | 'message' | 'stored', text: string) => Finding[]} */
+/** @type {(place: 'editor' | 'script' | 'settings' | 'message' | 'report' | 'stored', text: string) => Finding[]} */
 const inText = (place, text) => findSecrets(text).map(({ name }) => ({ place, name }));
 
 /** @type {(path: string, text: string) => Finding[]} */
@@ -86,6 +86,15 @@ export async function scanLink(link) {
   const { says = '', compared } = JSON.parse(text.slice(0, end));
   return [...inJournal(text.slice(end)), ...compared ? inJournal(compared) : [], ...inText('message', says)];
 }
+
+/**
+ * The secrets in what the Share dialog offers.
+ * @param {string} link Empty if the run has none. Otherwise it contains the message.
+ * @param {string} message
+ * @param {string} report Markdown, in which each record and setting is a code span.
+ */
+export const scanShare = async (link, message, report) =>
+  [...link ? await scanLink(link) : inText('message', message), ...inText('report', report.replaceAll('`', '\n'))];
 
 /**
  * The secrets in an archive that Ottla wrote, whose entries are not compressed.

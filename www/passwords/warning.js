@@ -1,7 +1,7 @@
-// Asks before a link or a download that contains a password leaves the page. Loaded on first use; see `www/boot.js`.
+// Asks before a link, a report or a download that contains a password leaves the page. Loaded on first use; see `www/boot.js`.
 import { h } from '../shared/dom.js';
 import { t } from './messages.js';
-import { scanDownload, scanLink } from './scan.js';
+import { scanDownload, scanShare } from './scan.js';
 
 /** @import { Finding } from './scan.js' */
 
@@ -59,13 +59,34 @@ function ask(findings, { title, about, accept }) {
   });
 }
 
+/** @type {WeakMap<object, { accepted: Set<string>, answer: Promise<boolean> }>} What each Share dialog has been told so far. */
+const shares = new WeakMap();
+
 /**
- * Resolves to whether the link may be shown.
- * @param {string} link The part after `#/run/`.
+ * Resolves to whether a run's link and report may be copied. A dialog calls this after each edit, so the user is asked only about
+ * new findings, and after a refusal only with `asksAgain`.
+ * @param {object} dialog
+ * @param {string} link The part after `#/run/`, or empty if the run has no link.
+ * @param {string} message
+ * @param {string} report
+ * @param {boolean} asksAgain
  */
-export const confirmLink = async (link) => ask(await scanLink(link), {
-  title: t('passwords-link-title'), about: t('passwords-link-about'), accept: t('passwords-link-accept'),
-});
+export function confirmShare(dialog, link, message, report, asksAgain) {
+  const { accepted, answer: previous } = shares.get(dialog) ?? { accepted: new Set(), answer: Promise.resolve(true) };
+  const answer = previous.catch(() => true).then(async (wasAllowed) => {
+    const findings = await scanShare(link, message, report);
+    // A second password with the same name and place is new too.
+    const sorted = findings.map((finding) => JSON.stringify(finding)).sort();
+    const keys = sorted.map((key, index) => `${index - sorted.indexOf(key)} ${key}`);
+    if (keys.every((key) => accepted.has(key))) return true;
+    const words = { title: t('passwords-link-title'), about: t('passwords-link-about'), accept: t('passwords-link-accept') };
+    if (!(wasAllowed || asksAgain) || !await ask(findings, words)) return false;
+    for (const key of keys) accepted.add(key);
+    return true;
+  });
+  shares.set(dialog, { accepted, answer });
+  return answer;
+}
 
 /**
  * Resolves to whether a lesson may be put into a link.

@@ -1,7 +1,7 @@
 ## The warning before a link or a download that contains a password.
 
 passwords-link-title = This run contains a password
-passwords-link-about = Anyone who gets the link can read the passwords and keys in these places:
+passwords-link-about = Anyone who gets the link or the report can read the passwords and keys in these places:
 passwords-lesson-title = This lesson contains a password
 passwords-lesson-about = The link contains the whole lesson, so anyone who has it can read these:
 passwords-link-accept = Share anyway
@@ -20,5 +20,6 @@ passwords-editor = A file that was saved in the editor
 passwords-script = The lesson's setup
 passwords-settings = The cluster's configuration
 passwords-message = The run's message
+passwords-report = The report
 passwords-stored = The stored files and configuration
 passwords-more = and { $count } more

@@ -24,4 +24,4 @@ outdated-start = Start the new version
 ## Opening a link
 
 link-loading = Loading run…
-link-position = Shared run · paused at { $at } of { $length }
+link-position = Shared run · paused at { $at }, ends at { $end }

@@ -21,6 +21,8 @@ share-about = The link contains the run up to this point ({ $length } characters
 share-about-comparison = The link contains both runs, each to its end ({ $length } characters). Nothing is sent to a server, and your lab is not affected.
 share-too-long = This run is too long for a link. Uploaded files count towards the length. Download the run and send the file instead.
 share-from-disks = This run was resumed from saved disks, which do not fit in a link. Download it and send the file instead.
+share-withheld = The message contains a password. Remove it to get the link and the report.
+share-review = Show the warning again
 share-unchecked = Ottla could not check this for passwords. Continue anyway?
 
 ## What a link or a downloaded run contains

@@ -1,21 +1,51 @@
-//! Asks before a link or a download that contains a password leaves the page. The check and its dialog are in `www/passwords`.
+//! Asks before a link, a report or a download that contains a password leaves the page. The check and its dialog are in `www/passwords`.
 
 use crate::messages::msg;
+use js_sys::Object;
+use std::cell::Cell;
 use wasm_bindgen::{JsValue, prelude::wasm_bindgen};
 use web_sys::Blob;
 
 #[wasm_bindgen]
 extern "C" {
-    /// Defined in `www/boot.js`. Resolves to `true` if the link has no password, or if the user agrees to share it.
-    #[wasm_bindgen(catch, js_name = ottlaConfirmLink)]
-    async fn check_link(link: &str) -> Result<JsValue, JsValue>;
+    /// Defined in `www/boot.js`. Resolves to `true` if the texts have no password, or if the user agrees to share them.
+    #[wasm_bindgen(catch, js_name = ottlaConfirmShare)]
+    async fn check_share(
+        dialog: &Object,
+        link: &str,
+        message: &str,
+        report: &str,
+        asks_again: bool,
+    ) -> Result<JsValue, JsValue>;
     #[wasm_bindgen(catch, js_name = ottlaConfirmDownload)]
     async fn check_download(name: &str, blob: &Blob) -> Result<JsValue, JsValue>;
 }
 
-/// Whether an encoded run may be shown as a link.
-pub(crate) async fn confirm_link(link: &str) -> bool {
-    allow_or_ask(check_link(link).await)
+/// The checks of one Share dialog. The user is asked about each password only once.
+#[derive(Default)]
+pub(crate) struct ShareCheck {
+    /// Identifies the dialog to `www/passwords`, which remembers its answers.
+    dialog: Object,
+    has_allowed: Cell<bool>,
+    /// The user has agreed to go on although the check does not work.
+    is_waived: Cell<bool>,
+}
+
+impl ShareCheck {
+    /// Whether an encoded run, its message and its report may be copied. After a refusal, the user is asked only with `asks_again`.
+    pub(crate) async fn confirm(&self, [link, message, report]: [&str; 3], asks_again: bool) -> bool {
+        let checked = check_share(&self.dialog, link, message, report, asks_again).await;
+        let has_failed = checked.is_err();
+        let is_allowed = (has_failed && self.is_waived.get()) || allow_or_ask(checked);
+        self.is_waived.set(has_failed && is_allowed);
+        self.has_allowed.set(self.has_allowed.get() || is_allowed);
+        is_allowed
+    }
+
+    /// Whether any version has been allowed.
+    pub(crate) fn has_allowed(&self) -> bool {
+        self.has_allowed.get()
+    }
 }
 
 /// Whether a file may be downloaded.

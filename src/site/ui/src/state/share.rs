@@ -40,8 +40,8 @@ pub(crate) struct LinkDraft {
     pub options: LinkOptions,
     /// The faults and losses at which the link can open.
     pub moments: Vec<Mark>,
-    /// The run's report as Markdown.
-    pub report: String,
+    /// The run's report as Markdown; `None` until the engine responds, and empty while a cause is concealed.
+    pub report: Option<String>,
     /// The encoded run, or why it cannot be shared; `None` until the engine responds.
     pub link: Option<Result<String, LinkRefusal>>,
 }
@@ -97,7 +97,7 @@ impl State {
 
     /// Stores the report, and adds the causes to a note that still has only the counts.
     pub(super) fn set_link_report(&mut self, markdown: String, causes: &str) -> Vec<Effect> {
-        self.link_draft.make_mut().report = markdown;
+        self.link_draft.make_mut().report = Some(markdown);
         let mut options = self.link_draft.options.clone();
         if causes.is_empty() || damage(&self.snapshot.counts).is_none_or(|counts| counts != options.message) {
             return Vec::new();

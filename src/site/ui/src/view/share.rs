@@ -5,13 +5,14 @@ use super::{
     run_contents::Contents,
 };
 use crate::{
-    dom,
+    dom::{self, passwords::ShareCheck},
     messages::msg,
     model::{route::Route, time, timeline::Mark},
     state::{State, action::Action, share::LinkOptions},
     text::share as strings,
 };
-use ottla_view::messages::InspectRequest;
+use ottla_text::markdown;
+use ottla_view::messages::{InspectRequest, LinkRefusal};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::{platform::spawn_local, prelude::*};
 
@@ -38,18 +39,10 @@ pub(super) fn share(state: &State, dispatch: &Callback<Action>) -> Html {
         let text = mark.user_input.as_ref().filter(|input| input.starts_with("fault ")).unwrap_or(&mark.description);
         html! { <option value={mark.at_us.to_string()} selected={at_us == Some(mark.at_us)}>{ time }{ " " }{ String::from_iter(text.chars().take(MAX_MOMENT_CHARS)) }</option> }
     };
-    let report = if draft.report.is_empty() { String::new() } else { format!("{message}\n\n{}", draft.report) };
     let is_comparison = (*state.run_contents).as_ref().is_some_and(|contents| contents.is_comparison);
-    let link = match &draft.link {
-        Some(Err(refusal)) => html! {
-            <>
-                <p role="alert">{ strings::refusal(*refusal) }</p>
-                <Button label={msg!(settings_download)} class="is-main" on={dispatch.reform(|_| Action::Engine(InspectRequest::DownloadSharedRun.into()))} />
-                { copy_report(&report, None) }
-            </>
-        },
-        link => html! { <ShareLink link={link.clone().and_then(Result::ok)} {is_comparison} {report} /> },
-    };
+    let has_report = draft.report.as_ref().is_some_and(|report| !report.is_empty());
+    let parts = draft.link.clone().zip(draft.report.clone());
+    let outgoing = parts.map(|(link, report)| Outgoing { link, message: message.clone(), report });
     html! {
         <Dialog title={msg!(share_title)}>
             <div class="share">
@@ -62,52 +55,92 @@ pub(super) fn share(state: &State, dispatch: &Callback<Action>) -> Html {
                     <label class="choice"><input type="checkbox" checked={with_lesson} onchange={on_lesson} />{ msg!(share_with_lesson) }</label>
                 }
                 <Contents contents={state.run_contents.clone()} />
-                { link }
+                <ShareLink {outgoing} {is_comparison} {has_report} />
             </div>
         </Dialog>
     }
 }
 
-fn copy_report(report: &str, link: Option<&str>) -> Html {
-    let text =
-        [report, &link.map(|link| format!("\n[{}]({link})\n", msg!(share_report_link))).unwrap_or_default()].concat();
-    html! { if !report.is_empty() { <CopyButton {text} label={msg!(share_report)} shows_label=true /> } }
+/// Everything that the dialog lets the user copy.
+#[derive(Clone, PartialEq)]
+struct Outgoing {
+    /// The encoded run, or why it has no link.
+    link: Result<String, LinkRefusal>,
+    message: String,
+    report: String,
+}
+
+impl Outgoing {
+    fn url(&self) -> Option<String> {
+        self.link.as_ref().ok().map(|link| dom::url_with_hash(&Route::run(link)))
+    }
+
+    fn markdown(&self) -> String {
+        let link = self.url().map(|url| format!("\n[{}]({url})\n", msg!(share_report_link))).unwrap_or_default();
+        format!("{}\n\n{}{link}", markdown::text(&self.message), self.report)
+    }
 }
 
 #[derive(Properties, PartialEq)]
 struct ShareLinkProps {
-    /// The encoded run, once the engine has sent it.
-    link: Option<String>,
+    /// `None` while the engine prepares it.
+    outgoing: Option<Outgoing>,
     is_comparison: bool,
-    report: String,
+    has_report: bool,
 }
 
-/// The link and its Copy button. The run is first checked for passwords. If it has one, the link is shown only after
-/// the user confirms.
+/// The link and the Copy buttons. Each version is checked for passwords, and is offered only if the user accepts them all.
 #[component]
 fn ShareLink(props: &ShareLinkProps) -> Html {
-    let (dispatch, is_confirmed) = (use_dispatch(), use_state(|| false));
-    // The run does not change while the dialog is open, so only the first link is checked.
-    let is_checked = use_mut_ref(|| false);
-    let confirmed = is_confirmed.setter();
-    use_effect_with(props.link.clone(), move |link| {
-        if let Some(link) = link.clone().filter(|_| !is_checked.replace(true)) {
+    let (dispatch, checker, checked) = (use_dispatch(), use_memo((), |()| ShareCheck::default()), use_state(|| None));
+    let check = {
+        let (dispatch, checked) = (dispatch.clone(), checked.setter());
+        Callback::from(move |(outgoing, asks_again): (Option<Outgoing>, bool)| {
+            let (Some(outgoing), checker, dispatch, checked) =
+                (outgoing, checker.clone(), dispatch.clone(), checked.clone())
+            else {
+                return;
+            };
             spawn_local(async move {
-                if dom::passwords::confirm_link(&link).await {
-                    confirmed.set(true)
-                } else {
-                    dispatch.emit(Action::Dialog(None))
+                let link = outgoing.link.as_deref().unwrap_or_default();
+                let is_allowed = checker.confirm([link, &outgoing.message, &outgoing.report], asks_again).await;
+                // If the password is in the run, no edit in this dialog can remove it.
+                if !checker.has_allowed() {
+                    dispatch.emit(Action::Dialog(None));
                 }
+                checked.set(Some((outgoing, is_allowed)));
             });
-        }
-    });
-    let link = props.link.as_ref().filter(|_| *is_confirmed).map(|link| dom::url_with_hash(&Route::run(link)));
+        })
+    };
+    let on_change = check.clone();
+    use_effect_with(props.outgoing.clone(), move |outgoing| on_change.emit((outgoing.clone(), false)));
+    if let Some((_, false)) = &*checked {
+        let outgoing = props.outgoing.clone();
+        return html! {
+            <>
+                <p role="alert">{ msg!(share_withheld) }</p>
+                <Button label={msg!(share_review)} on={check.reform(move |_| (outgoing.clone(), true))} />
+            </>
+        };
+    }
+    let allowed = checked.as_ref().map(|(outgoing, _)| outgoing).filter(|it| Some(*it) == props.outgoing.as_ref());
+    let (link, report) = (allowed.and_then(Outgoing::url), allowed.map(Outgoing::markdown).unwrap_or_default());
+    let copy_report = html! { if props.has_report { <CopyButton text={report} label={msg!(share_report)} shows_label=true disabled={allowed.is_none()} /> } };
+    if let Some(Outgoing { link: Err(refusal), .. }) = &props.outgoing {
+        return html! {
+            <>
+                <p role="alert">{ strings::refusal(*refusal) }</p>
+                <Button label={msg!(settings_download)} class="is-main" on={dispatch.reform(|_| Action::Engine(InspectRequest::DownloadSharedRun.into()))} />
+                { copy_report }
+            </>
+        };
+    }
     html! {
         <>
             <code class="share-link" tabindex="0">{ link.clone() }</code>
             <div class="row">
                 <CopyButton text={link.clone().unwrap_or_default()} label={msg!(share_copy)} shows_label=true disabled={link.is_none()} class="is-main" />
-                { copy_report(&props.report, link.as_deref()) }
+                { copy_report }
             </div>
             <p class="muted">{ strings::link_note(link.map_or(0, |link| link.len()), props.is_comparison) }</p>
         </>
@@ -121,12 +154,12 @@ pub(super) fn loading_run() -> Html {
 
 /// The landing view of a shared run, shown in place of the lesson.
 pub(super) fn landing_view(state: &State, dispatch: &Callback<Action>, message: &str) -> Html {
-    let [at, length] =
-        [state.at_us(), state.present_us()].map(|us| time::format_duration(us.saturating_sub(state.first_us())));
+    let [at, end] =
+        [state.at_us(), state.present_us()].map(|us| time::clock(state.snapshot.wall_ms, state.snapshot.now_us, us));
     let ((title, rest), counts) = (message.split_once('\n').unwrap_or((message, "")), &state.shared_run.final_counts);
     html! {
         <div class="arrival">
-            <p class="lesson-about">{ msg!(link_position, at = at, length = length) }</p>
+            <p class="lesson-about">{ msg!(link_position, at, end) }</p>
             <h2>{ title }</h2>
             if !rest.trim().is_empty() { <p class="arrival-note">{ rest.trim() }</p> }
             if state.at_us() < state.present_us() && !counts.is_empty() { <div>{ msg!(counts_at_end) }{ super::counts::plain(counts) }</div> }
