@@ -19,6 +19,16 @@ export function storageSuffix() {
   return suffix;
 }
 
+/**
+ * Asks the browser to protect the site's data from eviction.
+ * @returns {Promise<boolean>} Whether WebKit refused. It then deletes the data after seven days without a visit.
+ */
+export async function protectStorage() {
+  // The API is unavailable over plain HTTP.
+  const isGranted = await navigator.storage?.persist?.().catch(() => false);
+  return !isGranted && navigator.vendor.startsWith('Apple');
+}
+
 /** @returns {boolean} Whether this site's own service worker serves the page. That of a site in a parent folder does not count. */
 export function isServedOffline() {
   try {

@@ -78,12 +78,19 @@ for (const [name, options] of looks(LOOKS, 'laptop')) {
   });
 }
 
-test('a draft that could not be saved is replaced only after a confirmation', async (t) => {
+test('drafts ask for persistent storage, and one that could not be saved is replaced only after a confirmation', async (t) => {
   const { page, errors } = await openEditor(t);
+  await page.evaluate(() => {
+    globalThis.requests = 0;
+    navigator.storage.persist = async () => (globalThis.requests += 1) === 0;
+    Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' });
+  });
   for (const title of ['Other', 'Mine']) {
     await openFile(page, TEMPLATE.replace('Where does a record go?', title));
     await page.locator('#preview').getByRole('heading', { name: title, exact: true }).waitFor();
   }
+  await page.locator('#saved').getByText('after seven days without a visit').waitFor();
+  assert.equal(await page.evaluate(() => globalThis.requests), 1);
   const [list, address] = [page.locator('#drafts'), page.url()];
   const mine = await list.inputValue();
   await page.evaluate(() => { Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError'); }; });

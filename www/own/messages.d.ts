@@ -96,6 +96,7 @@ export type Variables = {
   'run-write': never;
   'run-writing': never;
   'saved': never;
+  'saved-for-days': never;
   'share-about': never;
   'share-class': never;
   'share-title': never;

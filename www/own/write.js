@@ -3,7 +3,7 @@ import { Editor } from '../code/editor.js';
 import { confirmLesson } from '../passwords/warning.js';
 import { find, findAll, h } from '../shared/dom.js';
 import { allowTranslation } from '../shared/translation.js';
-import { storageSuffix } from '../storage.js';
+import { protectStorage, storageSuffix } from '../storage.js';
 import { save } from '../zip.js';
 import { Author, download, isCancelled, messageOf } from './author.js';
 import { completion } from './completion.js';
@@ -31,6 +31,8 @@ let draft = { id: '', text: '', isUnsaved: false };
 let timer;
 /** The text that has passed Check. */
 let passed = '';
+/** @type {boolean | undefined} Whether the browser will delete the drafts soon. It is asked when there is one to lose. */
+let expires;
 
 /**
  * @param {'idle' | 'busy' | 'checking' | 'failed' | 'passed'} state
@@ -80,9 +82,20 @@ async function check() {
 
 function store() {
   draft.isUnsaved = draft.text.length > MAX_DRAFT_CHARS || !saveDraft(draft.id, draft.text);
-  find('#saved').textContent = t(draft.isUnsaved ? 'unsaved' : 'saved');
-  find('#saved').classList.toggle('own-problem', draft.isUnsaved);
+  showSaveState();
   selectOpenDraft();
+  if (draft.isUnsaved || expires !== undefined) return;
+  expires = false;
+  protectStorage().then((isRefused) => {
+    expires = isRefused;
+    if (expires) showSaveState();
+  });
+}
+
+function showSaveState() {
+  const saved = expires ? t('saved-for-days') : t('saved');
+  find('#saved').textContent = draft.isUnsaved ? t('unsaved') : saved;
+  find('#saved').classList.toggle('own-problem', draft.isUnsaved || Boolean(expires));
 }
 
 /** Makes the address and the list name the draft that is in the editor. */

@@ -42,6 +42,7 @@ findings = Check found { $count } { $count ->
    *[other] problems.
 }
 saved = Saved in this browser
+saved-for-days = Saved, but this browser deletes a site's data after seven days without a visit. Download the draft to keep it.
 unsaved = Not saved: this browser's storage is blocked or full. Download the draft.
 discard-unsaved = This draft is not saved. Discard it?
 delete = Delete
