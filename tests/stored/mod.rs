@@ -4,6 +4,7 @@
 mod format_1;
 mod release_1066d22f;
 mod release_710ea9e0;
+mod release_affa4e2b;
 mod release_b91c27ce;
 mod revisions;
 
