@@ -7,7 +7,7 @@ import { showPythonStatus } from './interpreter/indicator.js';
 import { labOwn } from './own/lessons.js';
 import { fetchHalf, rest, start } from './program.js';
 import { allowTranslation } from './shared/translation.js';
-import { storageSuffix } from './storage.js';
+import { labBeforeReload, protectStorage, rememberLab, storageSuffix } from './storage.js';
 import { textOf } from './texts.js';
 
 const isEmbedded = parent !== window;
@@ -35,6 +35,9 @@ async function boot() {
   // What the window's program imports; see `src/site/window/src/page.rs`.
   Object.assign(globalThis, {
     ottlaStorageSuffix: suffix,
+    ottlaProtectStorage: protectStorage,
+    ottlaLabBeforeReload: () => labBeforeReload(suffix),
+    ottlaRememberLab: (/** @type {number | undefined} */ number) => rememberLab(suffix, number),
     ottlaStartWorker: () => new EngineWorker(),
     ottlaText: textOf,
     ottlaOwn: labOwn,

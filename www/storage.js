@@ -6,6 +6,8 @@
 const SITE = new URL('./', import.meta.url);
 /** The local storage key that holds the folder of the site with the plain names. */
 const OWNER_KEY = 'ottla-owner';
+/** The session storage key that holds the number of the stored lab that this tab writes. */
+const TAB_LAB_KEY = 'ottla-tab-lab';
 /** The prefix of the caches of earlier releases; see `sw.js`. */
 const LEGACY_CACHE_PREFIX = 'ottla-';
 
@@ -27,6 +29,31 @@ export async function protectStorage() {
   // The API is unavailable over plain HTTP.
   const isGranted = await navigator.storage?.persist?.().catch(() => false);
   return !isGranted && navigator.vendor.startsWith('Apple');
+}
+
+/**
+ * @param {string} siteSuffix
+ * @param {number | undefined} number The stored lab that this tab writes.
+ */
+export function rememberLab(siteSuffix, number) {
+  try {
+    sessionStorage.setItem(TAB_LAB_KEY + siteSuffix, String(number ?? ''));
+  } catch {
+    // After a reload, the tab then opens its lesson's lab.
+  }
+}
+
+/**
+ * The stored lab that this tab had, if the page was reloaded. A duplicated tab also has the key, but not the lab.
+ * @param {string} siteSuffix
+ */
+export function labBeforeReload(siteSuffix) {
+  try {
+    const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
+    return (navigation.type === 'reload' && Number(sessionStorage.getItem(TAB_LAB_KEY + siteSuffix))) || undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 /** @returns {boolean} Whether this site's own service worker serves the page. That of a site in a parent folder does not count. */

@@ -32,6 +32,7 @@ export async function fakeEngine(page, messages) {
       if (clock === 'play') post({ cluster: { clock: { playing: true, speed: 1000 } } });
       const answers = ${JSON.stringify(lookedBack())};
       if (inspect === 'report') post({ inspect: { report: { markdown: '', causes: '' } } });
+      if (input?.apply) post({ session: 'inputs_saved' });
       if (inspect?.xray) post({ inspect: { xray: { line: inspect.xray.line, view: answers.view } } });
       if (inspect?.xray_exchange) post({ inspect: { xray_exchange: { ...answers.exchange, ...inspect.xray_exchange } } });
       if (inspect?.script) post({ inspect: { script: { terminal: inspect.script.terminal, text: answers.script } } });

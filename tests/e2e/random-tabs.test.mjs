@@ -125,9 +125,11 @@ class Sequence {
   }
 
   async reload(tab) {
+    const reopened = Number(await tab.page.evaluate(() => sessionStorage.getItem('ottla-tab-lab'))) || undefined;
     await tab.page.reload();
     await opened(tab.page);
     this.model.move(tab, labInAddress(tab.page));
+    tab.reopened = reopened;
   }
 
   async close(tab) {

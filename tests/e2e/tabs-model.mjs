@@ -8,6 +8,7 @@ import assert from 'node:assert/strict';
  * @property {import('playwright-core').Page | null} page `null` while it is closed.
  * @property {string | null} lab The lab that it shows. `null` if it is closed or shows a shared or replayed run.
  * @property {string[]} typed The marks that it has added to that lab or to its copy.
+ * @property {number} [reopened] The stored lab that it had before its last reload, if it opened that again.
  * @property {boolean} hasRestarted Whether it has had a reset or a new cluster since it opened that lab.
  */
 
@@ -38,10 +39,11 @@ export class Model {
     return labs.find((stored) => stored.lab === lab && !stored.isArchived && stored.number !== null);
   }
 
-  /** The stored lab that a tab writes to. A copy is known only by what was typed in it. */
+  /** The stored lab that a tab writes to. A copy is known only by what was typed in it, or from a reload. */
   labOf(tab, labs = this.labs) {
     if (this.isHolder(tab)) return this.current(tab.lab, labs);
-    return labs.find((stored) => stored.lab === tab.lab && stored.isArchived && stored.marks.includes(tab.typed[0]));
+    const isOwn = (stored) => (tab.typed.length > 0 ? stored.marks.includes(tab.typed[0]) : stored.number === tab.reopened);
+    return labs.find((stored) => stored.lab === tab.lab && stored.isArchived && isOwn(stored));
   }
 
   /** The marks that a tab must show. In a full storage, a lab that it has restarted cannot replace the stored one. */
@@ -52,13 +54,14 @@ export class Model {
   /** The tab shows another lab, or none. What it could not save is given up. */
   move(tab, lab) {
     if (this.isHolder(tab)) this.holders.delete(tab.lab);
-    Object.assign(tab, { lab, typed: [], hasRestarted: false });
+    Object.assign(tab, { lab, typed: [], hasRestarted: false, reopened: undefined });
   }
 
   /** The tab takes its lab's lock. The previous holder keeps only what it could not save yet. */
   take(tab) {
     const previous = this.holders.get(tab.lab);
     if (previous && previous !== tab) previous.typed = previous.typed.filter((mark) => !this.labs.some((lab) => lab.marks.includes(mark)));
+    if (previous) previous.reopened = undefined;
     this.holders.set(tab.lab, tab);
   }
 
@@ -79,7 +82,7 @@ export class Model {
 
   /** The tab starts its lab again, without the notes. */
   restart(tab) {
-    Object.assign(tab, { typed: [], hasRestarted: true });
+    Object.assign(tab, { typed: [], hasRestarted: true, reopened: undefined });
   }
 
   /**

@@ -39,6 +39,22 @@ test('a reset or a new cluster in a shared run leaves the own lab', async (t) =>
   await stores(profile, ['sandbox note-1']);
 });
 
+test('a reloaded tab keeps its own lab, also if another tab has taken its place meanwhile', async (t) => {
+  const { profile, page } = await withSandbox(t);
+  const second = await profile.newTab('#/sandbox');
+  await writeNote(second, 'note-2');
+  await writeNote(page, 'note-3');
+  await stores(profile, ['sandbox note-1,note-3', 'archived sandbox note-1,note-2']);
+  // The reload lasts until the second tab has the lock.
+  await page.route('**/*.wasm', (route) => claims(second, 'saved').then(() => route.continue()));
+  await page.reload({ waitUntil: 'commit' });
+  await stores(profile, ['archived sandbox note-1,note-3', 'sandbox note-1,note-2']);
+  await claims(page, 'other_tab');
+  await opened(page);
+  assert.deepEqual(await writeNote(page, 'note-4'), ['note-1', 'note-3', 'note-4']);
+  await stores(profile, ['archived sandbox note-1,note-3,note-4', 'sandbox note-1,note-2']);
+});
+
 test('a second tab that deletes another lab does not stop the first from saving', async (t) => {
   const profile = await openProfile(t);
   const first = await profile.newTab('#/lesson/first-records');

@@ -21,8 +21,6 @@ pub mod page;
 #[cfg(target_arch = "wasm32")]
 mod page_cache;
 #[cfg(target_arch = "wasm32")]
-mod persistence;
-#[cfg(target_arch = "wasm32")]
 mod update;
 #[cfg(target_arch = "wasm32")]
 pub mod visibility;

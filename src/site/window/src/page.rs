@@ -26,7 +26,7 @@ use crate::{
     framed,
     last_run::LastRun,
     messages::msg,
-    page_cache, persistence, queries, update, visibility,
+    page_cache, queries, update, visibility,
 };
 
 #[wasm_bindgen]
@@ -46,6 +46,14 @@ extern "C" {
     /// Fetches the text of a lesson.
     #[wasm_bindgen(js_name = ottlaText)]
     fn lesson_text(lesson: &str) -> Promise;
+    /// Resolves to whether the browser will still delete the site's data soon; see `www/storage.js`.
+    #[wasm_bindgen(js_name = ottlaProtectStorage)]
+    fn request_persistence() -> Promise;
+    /// The number of the stored lab that this tab had, if the page was reloaded.
+    #[wasm_bindgen(js_name = ottlaLabBeforeReload)]
+    fn lab_before_reload() -> Option<u32>;
+    #[wasm_bindgen(js_name = ottlaRememberLab)]
+    fn remember_lab(number: Option<u32>);
     /// Starts the engine's worker; see `www/engine-worker.js`.
     #[wasm_bindgen(js_name = ottlaStartWorker, catch)]
     fn start_worker() -> Result<web_sys::Worker, JsValue>;
@@ -85,6 +93,9 @@ pub fn start() {
         return ottla_ui::start_live_page(root);
     }
     spawn_engine();
+    if let Some(number) = lab_before_reload() {
+        send(&SessionRequest::Reloaded(number).into());
+    }
     page_cache::watch(stop_if_saved);
     let page = Page::start(root, handle_request);
     WINDOW.with(|window| *window.page.borrow_mut() = Some(page));
@@ -165,7 +176,7 @@ fn is_saved() -> bool {
 fn protect_storage() {
     if is_saved() && !WINDOW.with(|window| window.persistence_requested.replace(true)) {
         spawn_local(async {
-            if persistence::request().await {
+            if JsFuture::from(request_persistence()).await.is_ok_and(|expires| expires.is_truthy()) {
                 notify_ui(WindowEvent::ForgetsSoon);
             }
         });
@@ -227,6 +238,7 @@ fn handle_update(message: Update) {
             window.runs_temporary.set(*state == SaveState::Temporary);
             window.saving.borrow_mut().clone_from(state);
         }),
+        Update::Session(SessionUpdate::StoredAs(number)) => return remember_lab(*number),
         Update::Session(SessionUpdate::UnsavedWork(has_unsaved_work)) => {
             WINDOW.with(|window| window.has_unsaved_work.set(*has_unsaved_work));
         }

@@ -63,6 +63,8 @@ pub enum SessionRequest {
     SkipReplay,
     /// If the challenge that is opened next has no saved lab, its new lab starts in this variant.
     DefaultVariant(u32),
+    /// The page was reloaded while it had the stored lab with this number. The next [`SessionRequest::Open`] prefers that lab.
+    Reloaded(u32),
 }
 
 /// An update about the worker, the open lab or the stored labs.
@@ -98,6 +100,10 @@ pub enum SessionUpdate {
     Saving(SaveState),
     /// Whether closing the page would lose work that cannot be saved now, in this lab or in an earlier one.
     UnsavedWork(bool),
+    /// The number of the stored lab that this tab writes, if any. It follows each change.
+    StoredAs(Option<u32>),
+    /// A save has ended that began after the latest input.
+    InputsSaved,
     /// A notice for the user.
     Notice(Notice),
     /// The answer to [`SessionRequest::CheckCluster`]: one message per problem.

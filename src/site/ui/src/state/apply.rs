@@ -45,6 +45,7 @@ impl State {
         effects.extend(self.continue_start(&effects));
         effects.extend(self.branch_on_input(&effects));
         self.mark_report_stale(&effects);
+        self.note_unsaved_line(&effects);
         self.expire_fork_notice();
         effects.extend(self.recheck_offers());
         self.update_marks();
@@ -234,7 +235,7 @@ impl State {
         let run = run.or_else(|| self.crash.journal.clone());
         let page_notice = PageNotice::Crashed { message: message.clone(), has_journal: run.is_some() };
         self.crash = Shared::new(Crash { message, journal: run });
-        self.has_unsaved_work = false;
+        (self.has_unsaved_work, self.has_unsaved_line) = (false, false);
         // The next engine opens the user's own lab, so the page must show that lesson.
         let effects = if self.is_shared_run() { self.return_to_own_lesson() } else { Vec::new() };
         if restarting {
@@ -307,6 +308,8 @@ impl State {
             SessionUpdate::ClusterChecked(problems) => return self.cluster_checked(problems),
             SessionUpdate::Saving(state) => return self.set_save_state(state),
             SessionUpdate::UnsavedWork(has_unsaved_work) => self.has_unsaved_work = has_unsaved_work,
+            SessionUpdate::InputsSaved => self.has_unsaved_line = false,
+            SessionUpdate::StoredAs(_) => {}
             SessionUpdate::Applied { id } => return vec![Effect::Acknowledge("data-applied", id)],
             SessionUpdate::Saved { id } => return vec![Effect::Acknowledge("data-saved", id)],
             SessionUpdate::Notice(notice) => return self.handle_notice(notice),

@@ -223,6 +223,8 @@ pub(crate) struct State {
     pub saving: SaveState,
     /// Whether the worker has work that it cannot save now.
     has_unsaved_work: bool,
+    /// A line was typed, and the save that follows it has not ended.
+    has_unsaved_line: bool,
     /// What the link or download of the open dialog contains.
     pub run_contents: Shared<Option<ottla_view::RunContents>>,
     /// Whether the console or the Code view is open.
@@ -328,6 +330,7 @@ impl State {
             labs: Shared::default(),
             saving: SaveState::default(),
             has_unsaved_work: false,
+            has_unsaved_line: false,
             run_contents: Shared::default(),
             console: console::ConsoleState::default(),
             test_run: None,

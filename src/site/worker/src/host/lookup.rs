@@ -93,7 +93,11 @@ async fn try_find(shared: &Shared, request: &OpenRequest, revision: u32, has_loc
     }
     let newest = current(&labs, lab);
     let chosen = labs.iter().find(|(key, _)| Some(key) == request.chosen.as_ref());
-    let Some((key, record)) = chosen.or(newest) else { return Ok(lookup) };
+    let own = labs.iter().find(|(key, record)| {
+        let has_number = request.reloaded.map(LabKey::Number).as_ref() == Some(key);
+        has_number && changes::lab_of(key, record) == lab && !changes::is_reserved(record)
+    });
+    let Some((key, record)) = chosen.or(own).or(newest) else { return Ok(lookup) };
     match &request.previous {
         Previous::Resume => {}
         // A restart could not create a lab of another revision again.
@@ -110,13 +114,15 @@ async fn try_find(shared: &Shared, request: &OpenRequest, revision: u32, has_loc
     }
     let is_archived = newest.is_none_or(|(newest, _)| newest != key);
     if is_archived {
-        (lookup.code, lookup.saver.replaces) = (None, Some(msg!(archived_by_lab).to_owned()));
+        let reason = if own.is_some() { msg!(archived_by_tab) } else { msg!(archived_by_lab) };
+        (lookup.code, lookup.saver.replaces) = (None, Some(reason.to_owned()));
     }
     match key {
         LabKey::Number(number) => {
             let (lab, epoch, token) = (lab.to_owned(), store.epoch().await?, new_token());
             let claim = Claim { number: *number, lab, is_archived, epoch, token, record: record.clone() };
-            read_numbered(&store, claim, has_lock, &mut lookup).await?;
+            // A tab writes its own copy without the lock.
+            read_numbered(&store, claim, has_lock || (is_archived && own.is_some()), &mut lookup).await?;
         }
         // The lab is written completely in the current format before the old copy is deleted.
         LabKey::First(_) => match read(&store, key, record).await? {
@@ -130,10 +136,10 @@ async fn try_find(shared: &Shared, request: &OpenRequest, revision: u32, has_loc
     Ok(lookup)
 }
 
-async fn read_numbered(store: &Store, claim: Claim, has_lock: bool, lookup: &mut Lookup) -> Result<(), StoreError> {
+async fn read_numbered(store: &Store, claim: Claim, may_write: bool, lookup: &mut Lookup) -> Result<(), StoreError> {
     let key = LabKey::Number(claim.number);
     // From here on, a tab that had the lab before can no longer write. In a full storage, it cannot anyway.
-    if has_lock
+    if may_write
         && let Err(error) = store.commit(&claim, &[]).await
         && error != StoreError::Quota
     {
@@ -145,7 +151,7 @@ async fn read_numbered(store: &Store, claim: Claim, has_lock: bool, lookup: &mut
     lookup.code = values.remove(&claim.key(&keys::code(&claim.lab)));
     lookup.values = RunValues::read(&claim.lab, |key| values.remove(&claim.key(&key)));
     match stored {
-        Ok(stored) => (lookup.stored, lookup.saver.claim) = (Some(stored), has_lock.then_some(claim)),
+        Ok(stored) => (lookup.stored, lookup.saver.claim) = (Some(stored), may_write.then_some(claim)),
         // The tab that has the lock has replaced the blocks during the read.
         Err(_) if !store.labs().await?.contains(&(key, claim.record)) => return Err(StoreError::Lost),
         Err(reason) => lookup.give_up(reason.to_string()),

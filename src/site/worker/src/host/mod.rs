@@ -80,6 +80,8 @@ struct Host {
     skips_replay: bool,
     /// The variant for the lesson that is opened next, unless it has a saved lab.
     default_variant: Option<u64>,
+    /// The stored lab that this tab had before a reload, until a lab is requested.
+    reloaded: Option<u32>,
     /// How often a lab or a recorded run has been requested. A link that waits for Python is dropped when this changes.
     open_count: u32,
     /// How often a lab has opened that the page did not ask for.
@@ -143,6 +145,7 @@ pub fn start() {
         after_crash: false,
         skips_replay: false,
         default_variant: None,
+        reloaded: None,
         open_count: 0,
         code_generation: 0,
         is_test_scheduled: false,
@@ -187,6 +190,9 @@ fn memory_bytes() -> usize {
 
 /// Handles a request. `is_announced` means that the previous worker has sent the updates that precede it.
 fn dispatch(host: &Shared, message: Request, is_announced: bool) {
+    if matches!(message, Request::Input(_)) {
+        host.borrow_mut().storage.has_saved_inputs = false;
+    }
     if let (Request::Input(_), Some(held)) = (&message, &mut host.borrow_mut().held_inputs) {
         return held.push(message);
     }
@@ -250,7 +256,8 @@ fn handle_session(host: &Shared, request: SessionRequest) {
         SessionRequest::Panic => panic!("asked to"),
         SessionRequest::Open { lesson } => {
             let variant = host.borrow_mut().default_variant.take();
-            opening::open(host, OpenRequest { variant, ..OpenRequest::new(lesson) });
+            let reloaded = host.borrow_mut().reloaded.take();
+            opening::open(host, OpenRequest { variant, reloaded, ..OpenRequest::new(lesson) });
         }
         SessionRequest::OpenReset { lesson } => {
             opening::open(host, OpenRequest { previous: Previous::Reset, ..OpenRequest::new(lesson) });
@@ -267,6 +274,7 @@ fn handle_session(host: &Shared, request: SessionRequest) {
         SessionRequest::AfterCrash => host.borrow_mut().after_crash = true,
         SessionRequest::SkipReplay => host.borrow_mut().skips_replay = true,
         SessionRequest::DefaultVariant(number) => host.borrow_mut().default_variant = Some(number.into()),
+        SessionRequest::Reloaded(number) => host.borrow_mut().reloaded = Some(number),
         SessionRequest::TakeOver => saving::take_over(host),
         SessionRequest::Labs(request) => labs::handle(host, request),
         SessionRequest::Manual(name) => {

@@ -46,6 +46,8 @@ pub(super) struct OpenRequest {
     pub previous: Previous,
     /// The stored lab to open, if the user has chosen one from the list.
     pub chosen: Option<LabKey>,
+    /// The stored lab that this tab had before a reload. It opens even if another tab has archived it meanwhile.
+    pub reloaded: Option<u32>,
     /// The variant in which a new lab of a challenge starts.
     pub variant: Option<u64>,
     /// A lab imported from a file.
@@ -73,7 +75,13 @@ impl OpenRequest {
     /// A copy without the files and disks.
     fn summary(&self) -> OpenRequest {
         let (previous, chosen) = (self.previous.clone(), self.chosen.clone());
-        OpenRequest { previous, chosen, variant: self.variant, ..OpenRequest::new(self.lesson.clone()) }
+        OpenRequest {
+            previous,
+            chosen,
+            variant: self.variant,
+            reloaded: self.reloaded,
+            ..OpenRequest::new(self.lesson.clone())
+        }
     }
 
     pub(super) fn lab(&self) -> &str {

@@ -40,6 +40,10 @@ pub(super) struct Storage {
     /// What the page was last told.
     pub reported: Option<SaveState>,
     has_reported_unsaved_work: bool,
+    /// The last [`SessionUpdate::StoredAs`], if there was one.
+    reported_number: Option<SessionUpdate>,
+    /// Whether a save has begun since the latest input.
+    pub has_saved_inputs: bool,
 }
 
 impl Storage {
@@ -113,8 +117,13 @@ impl Host {
         })
     }
 
-    /// Tells the page if [`Host::save_state`] or [`Host::has_unsaved_work`] has changed.
+    /// Tells the page if the stored lab's number, [`Host::save_state`] or [`Host::has_unsaved_work`] has changed.
     pub(super) fn report_save_state(&mut self) {
+        let number = SessionUpdate::StoredAs(self.saver().and_then(|it| Some(it.borrow().claim.as_ref()?.number)));
+        if self.engine.is_some() && self.storage.reported_number.as_ref() != Some(&number) {
+            self.port.post(&number.clone().into());
+            self.storage.reported_number = Some(number);
+        }
         if self.has_unsaved_work() != self.storage.has_reported_unsaved_work {
             self.storage.has_reported_unsaved_work ^= true;
             self.port.post(&SessionUpdate::UnsavedWork(self.storage.has_reported_unsaved_work).into());
@@ -168,8 +177,13 @@ pub(super) fn save_if_due(shared: &Shared, now: f64) {
         if asks_for_locks {
             take_lock(&shared, LockMode::Exclusive).await;
         }
+        let has_new_inputs = !std::mem::replace(&mut shared.borrow_mut().storage.has_saved_inputs, true);
         save_all(&shared).await;
-        shared.borrow_mut().storage.is_saving = false;
+        let mut host = shared.borrow_mut();
+        host.storage.is_saving = false;
+        if has_new_inputs && host.storage.has_saved_inputs {
+            host.port.post(&SessionUpdate::InputsSaved.into());
+        }
     });
 }
 

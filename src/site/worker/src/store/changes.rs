@@ -95,7 +95,8 @@ fn numbered(labs: &Labs) -> impl Iterator<Item = (u32, &str)> {
     })
 }
 
-fn is_reserved(record: &str) -> bool {
+/// Whether a lab has only its number, because its first save has not ended.
+pub fn is_reserved(record: &str) -> bool {
     serde_json::from_str::<Value>(record).is_ok_and(|record| record.get("reserved").is_some())
 }
 
