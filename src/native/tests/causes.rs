@@ -10,6 +10,26 @@ use std::collections::BTreeMap;
 /// The format is described at the top of the file.
 const CASES: &str = include_str!("causes.txt");
 
+/// The causes that Why? never names. `fault_test.rs`, `app_test/tests/causes.rs` and `tests/applications` have their cases.
+const OF_FAULT_TESTS: &[Diagnosis] = &[
+    Diagnosis::IgnoredWriteError,
+    Diagnosis::CommittedAtExit,
+    Diagnosis::SkippedAfterError,
+    Diagnosis::SeenTooEarly,
+    Diagnosis::NoCommits,
+    Diagnosis::ResumedElsewhere,
+    Diagnosis::NotRedelivered,
+    Diagnosis::CommittedAfterAbort,
+    Diagnosis::OffsetsOutsideTransaction,
+    Diagnosis::ZombieCommit,
+    Diagnosis::ReadUnstableOffset,
+    Diagnosis::SentAgain,
+    Diagnosis::AnsweredEarly,
+    Diagnosis::DualWrite,
+    Diagnosis::StateLost,
+    Diagnosis::CountedAgain,
+];
+
 fn expand(line: &str) -> String {
     let tools = [
         ("CREATE", "kafka-topics.sh SERVERS --create --topic orders"),
@@ -192,7 +212,8 @@ fn case_of_fix(diagnosis: Diagnosis, changes: &[Change]) -> Option<Vec<&'static 
 fn each_cause_has_a_case_and_a_lesson_and_each_fix_a_twin() {
     let mut missing = Vec::new();
     for &diagnosis in Diagnosis::ALL.iter().filter(|it| !matches!(it, Diagnosis::Unknown | Diagnosis::Normal)) {
-        if !cases().any(|case| is_about(&case, diagnosis)) {
+        let needs_case = !OF_FAULT_TESTS.contains(&diagnosis);
+        if needs_case && !cases().any(|case| is_about(&case, diagnosis)) {
             missing.push(format!("a case of {diagnosis:?}"));
         }
         let path = |id| format!("{}/../../lessons/{id}.md", env!("CARGO_MANIFEST_DIR"));
@@ -201,7 +222,7 @@ fn each_cause_has_a_case_and_a_lesson_and_each_fix_a_twin() {
         }
         for client in Client::ALL {
             let changes = diagnosis.fix(client).changes;
-            if !changes.is_empty() && case_of_fix(diagnosis, changes).is_none() {
+            if needs_case && !changes.is_empty() && case_of_fix(diagnosis, changes).is_none() {
                 missing.push(format!("a twin with the fix of {diagnosis:?} for {client:?}"));
             }
         }

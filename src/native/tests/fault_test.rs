@@ -173,6 +173,12 @@ fn a_program_may_use_kafka_python() {
 fn incorrect_programs_fail_with_the_expected_report() {
     for (lesson, code, seed, expected_parts) in [
         ("commit", "fail-default-auto-commit", 2, ["1 record lost", "offset moves to 1", "before the slow charge()"]),
+        (
+            "commit",
+            "fail-default-auto-commit",
+            2,
+            ["is missing", "librdkafka stores", "enable.auto.offset.store=false"],
+        ),
         ("consumer", "wrong/auto-store", 2, ["1 record lost", "raise an exception", "offset moves to 2"]),
         ("rebalance", "wrong/repeats-batch", 3, ["processed twice", "raise an exception", "3 times"]),
         ("payments", "fail-no-key", 2, ["2 of 2 runs", "0 faults", "in different partitions"]),
@@ -183,7 +189,7 @@ fn incorrect_programs_fail_with_the_expected_report() {
         ("payments", "wrong/delivery-timeout", 15, ["out of order", "All brokers shut down", "a failed delivery"]),
         ("dead-letters", "wrong/result-ignored", 3, ["starts to reject", "commits offset 3", "is missing"]),
         ("dead-letters", "fail-catches-ledger-error", 4, ["The ledger shuts down", "charge() fails", "is valid"]),
-        ("delivery", "fail-resend-timed-out", 3, ["are delayed", "may have been written", "2 times"]),
+        ("delivery", "fail-resend-timed-out", 3, ["are delayed", "2 times", "may have been written"]),
         ("transactions", "fail-abort-without-seek", 3, ["starts to reject", "must be aborted", "seek() back"]),
         ("dead-letters", "fail-no-type-error", 1, ["ended with an error", "0 faults", "TypeError"]),
         ("dead-letters", "wrong/no-header", 1, ["wrote wrong data", "0 faults", "has no header"]),

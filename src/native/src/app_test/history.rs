@@ -95,7 +95,10 @@ pub(super) enum Incident {
     BrokerCutOff(i32),
     BrokerKilled(i32),
     /// Input is timed so that a commit on a timer is due during its processing.
-    TimedDelivery,
+    TimedDelivery {
+        /// Whether commits were seen to come long after the work, which only a timer explains.
+        has_timer: bool,
+    },
     Outage,
     Restored,
 }

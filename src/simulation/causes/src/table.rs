@@ -245,4 +245,23 @@ table! {
     AfterOutage, after_outage, "lag";
     TooSlow, too_slow, "lag", _ => words(msg!(fix_too_slow)).with(MoreConsumers);
     HotPartition, hot_partition, "keys", _ => words(msg!(fix_hot_partition));
+
+    // Mistakes in code that only the fault tests see
+    IgnoredWriteError, ignored_write_error, "at-least-once", _ => words(msg!(fix_ignored_write_error));
+    CommittedAtExit, committed_at_exit, "commits", _ => words(msg!(fix_committed_at_exit));
+    SkippedAfterError, skipped_after_error, "dead-letters", _ => words(msg!(fix_skipped_after_error));
+    SeenTooEarly, seen_too_early, "idempotent-consumer", _ => words(msg!(fix_seen_too_early));
+    NoCommits, no_commits, "reset-policy", _ => set(EARLIEST, msg!(fix_no_commits));
+    ResumedElsewhere, resumed_elsewhere, "committed", _ => words(msg!(fix_resumed_elsewhere));
+    NotRedelivered, not_redelivered, "commits", _ => words(msg!(fix_not_redelivered));
+    CommittedAfterAbort, committed_after_abort, "transactions", _ => words(msg!(fix_committed_after_abort));
+    OffsetsOutsideTransaction, offsets_outside_transaction, "transactions",
+        _ => words(msg!(fix_offsets_outside_transaction));
+    ZombieCommit, zombie_commit, "fencing", _ => words(msg!(fix_zombie_commit));
+    ReadUnstableOffset, read_unstable_offset, "transactions", _ => words(msg!(fix_read_unstable_offset));
+    SentAgain, sent_again, "idempotent-consumer", _ => words(msg!(fix_sent_again));
+    AnsweredEarly, answered_early, "acks", _ => words(msg!(fix_answered_early));
+    DualWrite, dual_write, "acks", _ => words(msg!(fix_dual_write));
+    StateLost, state_lost, "at-least-once", _ => words(msg!(fix_state_lost));
+    CountedAgain, counted_again, "transactions", _ => words(msg!(fix_counted_again));
 }

@@ -1,15 +1,14 @@
 //! Why a record has more output than without faults.
 
-use super::{ExampleRecord, Explanation, FENCING, IDEMPOTENCE, IDEMPOTENT_CONSUMER, TRANSACTIONS};
+use super::{ExampleRecord, Explanation};
 use crate::{
     app_test::{
         history::{CommitKind, Event, Incident, TransactionEnd, WriteOutcome},
-        output::RESULTS,
-        wire::Setting,
         words::output_name,
     },
     messages::msg,
 };
+use ottla_causes::Diagnosis;
 use ottla_lab::fault_test::Conclusion;
 
 impl ExampleRecord<'_> {
@@ -29,31 +28,41 @@ impl ExampleRecord<'_> {
         let zombie_commit = continued.and_then(|(at, _)| commit_of(CommitKind::Unfenced, at));
         let is_redelivered = self.fetches().count() > 1;
         let is_restarted = self.incidents().any(|(_, incident)| *incident == Incident::Restarted);
-        let (mistake, fix, lesson) = if zombie_commit.is_some() {
-            (msg!(test_mistake_zombie).to_owned(), msg!(test_fix_zombie).to_owned(), FENCING)
+        let mut evidence =
+            vec![Conclusion::Duplicated { id: &self.key(), output: output_name(self.topic()), count }.to_string()];
+        let diagnosis = if zombie_commit.is_some() {
+            Diagnosis::ZombieCommit
         } else if self.test.sends() && is_restarted {
-            (msg!(test_seen_sent_again).to_owned(), msg!(test_fix_sent_again).to_owned(), IDEMPOTENT_CONSUMER)
-        } else if !is_redelivered && is_retried {
-            let fix = msg!(test_fix_idempotence, setting = self.spell(Setting::Idempotence));
-            (Conclusion::Retried.to_string(), fix, IDEMPOTENCE)
+            Diagnosis::SentAgain
         } else if !is_redelivered {
-            (msg!(test_mistake_repeated).to_owned(), msg!(test_fix_repeated).to_owned(), IDEMPOTENCE)
-        } else if self.topic() == RESULTS {
-            (Conclusion::Redelivered.to_string(), msg!(test_fix_upsert).to_owned(), IDEMPOTENT_CONSUMER)
+            if is_retried { Diagnosis::ProducerRetry } else { Diagnosis::SentAgain }
         } else if is_transactional {
-            let (mistake, fix) = self.repeated_transaction();
-            (mistake.to_owned(), fix.to_owned(), TRANSACTIONS)
+            let (seen, diagnosis) = self.repeated_transaction();
+            evidence.extend(seen.map(str::to_owned));
+            diagnosis
         } else {
-            (Conclusion::Redelivered.to_string(), msg!(test_fix_transaction).to_owned(), TRANSACTIONS)
+            self.redelivery()
         };
-        let consequence =
-            Conclusion::Duplicated { id: &self.key(), output: output_name(self.topic()), count }.to_string();
         let culprit = zombie_commit.or(writes.last().map(|(at, _)| *at)).or_else(|| self.fetches().nth(1));
-        Explanation { sentences: [consequence, mistake], fix, lesson, culprit }
+        Explanation { evidence, diagnosis, culprit }
     }
 
-    /// The mistake and the fix for a record whose output is in two committed transactions.
-    fn repeated_transaction(self) -> (&'static str, &'static str) {
+    /// Why the record was fetched again, judged by what happened between its first fetch and its last.
+    fn redelivery(self) -> Diagnosis {
+        let between = self.fetches().next().unwrap_or(0)..self.fetches().last().unwrap_or(0);
+        let mut incidents = self.incidents().filter(|(at, _)| between.contains(at));
+        let cause = incidents.find_map(|(_, incident)| match incident {
+            Incident::Killed | Incident::KilledBeforeCommit | Incident::Exited(_) => Some(Diagnosis::CrashBeforeCommit),
+            Incident::Terminated | Incident::LastChance => Some(Diagnosis::NotCommitted),
+            Incident::Paused => Some(Diagnosis::SessionTimeout),
+            Incident::SecondJoined => Some(Diagnosis::RevokedBeforeCommit),
+            _ => None,
+        });
+        cause.unwrap_or(Diagnosis::SentAgain)
+    }
+
+    /// What was seen of a record whose output is in two committed transactions, and the cause.
+    fn repeated_transaction(self) -> (Option<&'static str>, Diagnosis) {
         let first_offsets = self.writes().find_map(|(_, write)| match &write.transaction_end {
             Some(TransactionEnd::Committed(offsets)) => Some(offsets),
             _ => None,
@@ -65,12 +74,12 @@ impl ExampleRecord<'_> {
                 && self.writes().any(|(write, _)| write < at)
         });
         match has_offset {
-            Some(false) => (msg!(test_mistake_offsets_outside), msg!(test_fix_offsets_outside)),
+            Some(false) => (Some(msg!(test_mistake_offsets_outside)), Diagnosis::OffsetsOutsideTransaction),
             Some(true) if has_resumed_before && self.recording.seen.clients.has_unstable_offset_fetch => {
-                (msg!(test_mistake_unstable_offset), msg!(test_fix_unstable_offset))
+                (Some(msg!(test_seen_processed_again)), Diagnosis::ReadUnstableOffset)
             }
-            Some(true) => (msg!(test_seen_processed_again), msg!(test_fix_unknown)),
-            None => (msg!(test_seen_nothing), msg!(test_fix_unknown)),
+            Some(true) => (Some(msg!(test_seen_processed_again)), Diagnosis::Unknown),
+            None => (None, Diagnosis::Unknown),
         }
     }
 }

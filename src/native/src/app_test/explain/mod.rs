@@ -1,12 +1,14 @@
 //! Explains a loss or a duplicate by following one record through the history. The evidence is the application's requests and
-//! exits, not its code.
+//! exits, not its code. The wording of each cause, its fix and its lesson come from the table of causes.
 
+mod advice;
 mod duplicate;
 mod loss;
 mod request;
 mod steps;
 mod totals;
 
+pub(super) use advice::{Lesson, advice};
 pub(super) use steps::{Step, incident_step};
 pub(super) use totals::explain_total;
 
@@ -14,45 +16,18 @@ use super::{
     Test,
     history::{Event, Incident, Write},
     verdict::Recording,
-    wire::{Library, Position, Setting},
+    wire::Position,
     words,
 };
-use crate::messages::msg;
+use ottla_causes::Diagnosis;
 use std::collections::BTreeMap;
 
-/// The lesson that teaches a fix.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
-pub(super) struct Lesson {
-    pub id: &'static str,
-    pub title: &'static str,
-}
-
-const AT_LEAST_ONCE: Lesson = Lesson { id: "at-least-once", title: msg!(test_lesson_at_least_once) };
-const ACKS: Lesson = Lesson { id: "acks", title: msg!(test_lesson_acks) };
-const RESET_POLICY: Lesson = Lesson { id: "reset-policy", title: "auto.offset.reset" };
-const DEAD_LETTERS: Lesson = Lesson { id: "dead-letters", title: msg!(test_lesson_dead_letters) };
-const COMMITS: Lesson = Lesson { id: "commits", title: msg!(test_lesson_commits) };
-const TRANSACTIONS: Lesson = Lesson { id: "transactions", title: msg!(test_lesson_transactions) };
-const FENCING: Lesson = Lesson { id: "fencing", title: msg!(test_lesson_fencing) };
-const IDEMPOTENCE: Lesson = Lesson { id: "idempotence", title: msg!(test_lesson_idempotence) };
-const IDEMPOTENT_CONSUMER: Lesson = Lesson { id: "idempotent-consumer", title: msg!(test_lesson_idempotent_consumer) };
-
 pub(super) struct Explanation {
-    /// The mistake and its consequence, in the order in which they read best.
-    pub sentences: [String; 2],
-    pub fix: String,
-    pub lesson: Lesson,
+    /// What the history shows, in the order in which it reads best.
+    pub evidence: Vec<String>,
+    pub diagnosis: Diagnosis,
     /// The index in the history of the event that caused the loss or duplicate.
     pub culprit: Option<usize>,
-}
-
-/// A setting as the application's client spells it. If that client is unknown, it has the Java name and says so.
-fn spell(recording: &Recording, setting: Setting) -> String {
-    let libraries = &recording.seen.clients.libraries;
-    let java = || Library::Java.spell(setting).unwrap_or_default();
-    // A library can also be recognized as the one that it is built on, which is listed before it.
-    let own = libraries.last().and_then(|library| library.spell(setting));
-    own.map_or_else(|| msg!(test_java_setting, setting = java()), str::to_owned)
 }
 
 /// The lost, duplicated or waiting record that the report explains as an example.
@@ -104,10 +79,6 @@ impl<'a> ExampleRecord<'a> {
         format!("{}-{}", self.test.options.input(), self.partition)
     }
 
-    fn spell(self, setting: Setting) -> String {
-        spell(self.recording, setting)
-    }
-
     fn events(self) -> impl DoubleEndedIterator<Item = (usize, &'a Event)> {
         self.recording.seen.history.iter().enumerate()
     }
@@ -149,21 +120,5 @@ impl<'a> ExampleRecord<'a> {
         all.filter(|(record, offset)| self.affected.contains_key(record) && *offset < end)
             .map(|(_, offset)| offset)
             .collect()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_linked_lessons_have_these_titles() {
-        let losses = [AT_LEAST_ONCE, ACKS, RESET_POLICY, DEAD_LETTERS, COMMITS];
-        for Lesson { id, title } in losses.into_iter().chain([TRANSACTIONS, FENCING, IDEMPOTENCE, IDEMPOTENT_CONSUMER])
-        {
-            let text =
-                std::fs::read_to_string(format!("{}/../../lessons/{id}.md", env!("CARGO_MANIFEST_DIR"))).unwrap();
-            assert!(text.contains(&format!("title = \"{title}\"")), "{id}");
-        }
     }
 }

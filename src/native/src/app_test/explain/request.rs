@@ -1,6 +1,6 @@
 //! Why a request of `--send` lacks its event or its result.
 
-use super::{ACKS, ExampleRecord, Explanation};
+use super::{ExampleRecord, Explanation};
 use crate::{
     app_test::{
         history::{Incident, WriteOutcome},
@@ -8,6 +8,7 @@ use crate::{
     },
     messages::msg,
 };
+use ottla_causes::Diagnosis;
 
 impl ExampleRecord<'_> {
     pub(super) fn explain_request_loss(self) -> Explanation {
@@ -35,11 +36,7 @@ impl ExampleRecord<'_> {
             None => msg!(test_request_never_sent).to_owned(),
             Some(_) => return self.unexplained(),
         };
-        let fix = match output {
-            _ if has_results => msg!(test_fix_outbox),
-            RESULTS => msg!(test_fix_log_first),
-            _ => msg!(test_fix_await),
-        };
-        Explanation { sentences: [gap, seen], fix: fix.to_owned(), lesson: ACKS, culprit: last.map(|(at, _)| at) }
+        let diagnosis = if has_results { Diagnosis::DualWrite } else { Diagnosis::AnsweredEarly };
+        Explanation { evidence: vec![gap, seen], diagnosis, culprit: last.map(|(at, _)| at) }
     }
 }

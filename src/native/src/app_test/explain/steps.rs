@@ -53,7 +53,7 @@ pub(crate) fn incident_step(incident: &Incident, input: &str) -> Step {
         Incident::KilledBeforeCommit => step(Stop, msg!(test_step_killed), msg!(test_step_before_commit)),
         Incident::KilledBeforeWrite => step(Stop, msg!(test_step_killed), msg!(test_step_before_write)),
         Incident::KilledAfterWrite => step(Stop, msg!(test_step_killed), msg!(test_step_after_write)),
-        Incident::TimedDelivery => step(Fault, msg!(test_step_input), msg!(test_step_before_timer)),
+        Incident::TimedDelivery { .. } => step(Fault, msg!(test_step_input), msg!(test_step_before_timer)),
         Incident::Outage => step(Fault, msg!(test_step_outage), msg!(test_step_begins)),
         Incident::Restored => step(Heal, msg!(test_step_outage), msg!(test_step_ends)),
         Incident::Terminated => step(Stop, "SIGTERM", msg!(test_step_sigterm)),

@@ -1,16 +1,16 @@
 //! What was seen of a key whose last value is too low or too high.
 
-use super::{ACKS, AT_LEAST_ONCE, DEAD_LETTERS, Explanation, TRANSACTIONS, spell};
+use super::Explanation;
 use crate::{
     app_test::{
         history::{Incident, WriteOutcome},
         totals::{Change, Difference},
         verdict::Recording,
-        wire::Setting,
         words::output_name,
     },
     messages::msg,
 };
+use ottla_causes::Diagnosis;
 
 pub(crate) fn explain_total(recording: &Recording, difference: &Difference) -> Explanation {
     let (seen, (expected, found)) = (&recording.seen, difference.values());
@@ -22,22 +22,22 @@ pub(crate) fn explain_total(recording: &Recording, difference: &Difference) -> E
         WriteOutcome::Refused(error) if !error.is_retriable() => Some(error.name()),
         _ => None,
     });
-    let (evidence, fix, lesson) = if difference.change == Change::Higher {
+    let (evidence, diagnosis) = if difference.change == Change::Higher {
         match repeated {
-            0 => (msg!(test_seen_nothing).to_owned(), msg!(test_fix_unknown).to_owned(), TRANSACTIONS),
-            count => (msg!(test_seen_redelivered, count), msg!(test_fix_total_higher).to_owned(), TRANSACTIONS),
+            0 => (None, Diagnosis::Unknown),
+            count => (Some(msg!(test_seen_redelivered, count)), Diagnosis::CountedAgain),
         }
     } else if let Some((from, to)) = &difference.fall {
-        (msg!(test_seen_fall, from, to), msg!(test_fix_state).to_owned(), AT_LEAST_ONCE)
+        (Some(msg!(test_seen_fall, from, to)), Diagnosis::StateLost)
     } else if seen.incidents().any(|incident| *incident == Incident::Outage) {
-        (msg!(test_seen_outage).to_owned(), msg!(test_fix_outage).to_owned(), DEAD_LETTERS)
+        (Some(msg!(test_seen_outage).to_owned()), Diagnosis::SkippedAfterError)
     } else if let Some(write) = seen.writes().find(|write| write.acks >= 0 && has_failover) {
-        let fix = msg!(test_fix_acks, setting = spell(recording, Setting::AcksAll));
-        (msg!(test_seen_weak_acks, acks = write.acks), fix, ACKS)
+        let diagnosis = if write.acks == 0 { Diagnosis::AcksZero } else { Diagnosis::AcksOne };
+        (Some(msg!(test_seen_failover).to_owned()), diagnosis)
     } else if let Some(error) = refusal {
-        (msg!(test_seen_refusals, error), msg!(test_fix_refused).to_owned(), AT_LEAST_ONCE)
+        (Some(msg!(test_seen_refusals, error)), Diagnosis::IgnoredWriteError)
     } else {
-        (msg!(test_seen_nothing).to_owned(), msg!(test_fix_total_lower).to_owned(), AT_LEAST_ONCE)
+        (None, Diagnosis::Unknown)
     };
-    Explanation { sentences: [result, evidence], fix, lesson, culprit: None }
+    Explanation { evidence: [result].into_iter().chain(evidence).collect(), diagnosis, culprit: None }
 }

@@ -96,6 +96,7 @@ pub(super) fn kill_after_commit(run: &mut Run<'_>) -> Result<Trigger, TestError>
     if finding == Finding::NeverAtWork
         && let Some(commands) = run.test.options.outage_commands()
     {
+        run.record(Incident::Outage);
         let outage = Outage::begin(run, commands)?;
         finding = timer::catch_commit_during_outage(run)?;
         if finding == Finding::EarlyCommit {
@@ -105,6 +106,7 @@ pub(super) fn kill_after_commit(run: &mut Run<'_>) -> Result<Trigger, TestError>
             return Ok(after_commit(has_committed));
         }
         outage.end(run)?;
+        run.record(Incident::Restored);
     }
     if finding == Finding::EarlyCommit {
         return commit_and_kill(run).map(after_commit);

@@ -151,7 +151,7 @@ fn catch_commit_in_batch(run: &mut Run<'_>, interval: Duration) -> Result<Findin
 
 pub(super) fn catch_commit_during_work(run: &mut Run<'_>) -> Result<Finding, TestError> {
     let Some(timer) = measure(run)? else { return Ok(Finding::NoEarlyCommit) };
-    run.record(Incident::TimedDelivery);
+    run.record(Incident::TimedDelivery { has_timer: timer.is_apart_from_work });
     let at_record = catch_commit_at_record(run, timer.last_commit, timer.interval)?;
     if at_record == Finding::EarlyCommit {
         return Ok(at_record);
@@ -166,6 +166,7 @@ pub(super) fn catch_commit_during_work(run: &mut Run<'_>) -> Result<Finding, Tes
 
 /// Gives the application input that it cannot finish, and waits for longer than its timer.
 pub(super) fn catch_commit_during_outage(run: &mut Run<'_>) -> Result<Finding, TestError> {
+    run.record(Incident::TimedDelivery { has_timer: true });
     let (part, crashes) = (run.send_part(PROBE_PERCENT)?, run.application.crashes.len());
     if next_commit(run, part.start)?.is_some() {
         run.application.signal_all(Signal::Stop);

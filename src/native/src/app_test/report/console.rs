@@ -5,6 +5,7 @@ use crate::{
     app_test::{Test, log::OWN_PREFIX, scenario::Scenario, words},
     messages::msg,
 };
+use ottla_causes::Diagnosis;
 use std::{
     cell::Cell,
     io::{self, IsTerminal as _, Write as _},
@@ -18,8 +19,6 @@ const MAX_KEYS: usize = 3;
 const MAX_LOG_LINES: usize = 8;
 /// The interval between progress lines when standard error is not a terminal.
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(20);
-/// The words that depend on how many records are affected.
-const VARYING_WORDS: [&str; 9] = ["offset", "offsets", "to", "and", "more", "that", "those", "record.", "records."];
 const CLEAR_LINE: &str = "\r\x1b[K";
 const BOLD: &str = "1";
 const RED: &str = "1;31";
@@ -119,10 +118,11 @@ impl Console {
 
     pub(crate) fn conclude(&self, test: &Test, report: &Report) {
         for (index, outcome) in report.outcomes.iter().enumerate() {
-            let has_same_cause = |other: &&Outcome| other.status == Status::Failed && cause(other) == cause(outcome);
+            let has_same_cause =
+                |other: &&Outcome| other.status == Status::Failed && other.diagnosis == outcome.diagnosis;
             let is_explained = outcome.status == Status::Failed
                 && !outcome.fix.is_empty()
-                && !outcome.explanation.contains(msg!(test_seen_nothing));
+                && outcome.diagnosis != Some(Diagnosis::Unknown);
             if let Some(first) = report.outcomes[..index].iter().find(has_same_cause).filter(|_| is_explained) {
                 self.heading(outcome);
                 self.print(&wrap(&msg!(test_same_cause, scenario = first.name), "  "));
@@ -183,12 +183,6 @@ impl Console {
             self.print(&words::without_controls(&command_lines(&outcome.repeat)));
         }
     }
-}
-
-/// A failure's explanation and fix, without the words that name a record or an offset.
-fn cause(outcome: &Outcome) -> Vec<&str> {
-    let is_general = |word: &&str| !word.contains(|it: char| it.is_ascii_digit()) && !VARYING_WORDS.contains(word);
-    outcome.explanation.split(' ').filter(is_general).chain([outcome.fix.as_str()]).collect()
 }
 
 fn keys(records: &Records) -> String {

@@ -5,7 +5,7 @@ use crate::{
     app_test::{
         Test, TestError,
         baseline::Baseline,
-        explain::{ExampleRecord, Explanation, Lesson, Step, incident_step},
+        explain::{ExampleRecord, Explanation, Lesson, Step, advice, incident_step},
         faults::Trigger,
         log,
         options::Guarantee,
@@ -16,6 +16,7 @@ use crate::{
     },
     messages::msg,
 };
+use ottla_causes::Diagnosis;
 use ottla_lab::fault_test::Conclusion;
 use serde::Serialize;
 use std::{collections::BTreeSet, mem::take};
@@ -56,6 +57,7 @@ pub(crate) struct Outcome {
     pub headline: String,
     /// The mistake and its consequence, or why there is no verdict.
     pub explanation: String,
+    pub diagnosis: Option<Diagnosis>,
     pub fix: String,
     pub lesson: Option<Lesson>,
     pub notes: Vec<String>,
@@ -194,16 +196,18 @@ impl Outcome {
         explanation: Explanation,
     ) {
         self.steps = example.steps(explanation.culprit);
-        self.fail(!verdict.lost.is_empty(), explanation);
+        self.fail(!verdict.lost.is_empty(), explanation, recording);
         match test.sends() {
             true => self.table = Some(Table::of_requests(test, recording, verdict)),
             false => self.records = Some(Records::new(test, recording, verdict, example)),
         }
     }
 
-    pub(super) fn fail(&mut self, is_loss: bool, Explanation { sentences, fix, lesson, .. }: Explanation) {
-        (self.status, self.explanation) = (Status::Failed, sentences.join(" "));
-        (self.fix, self.lesson) = (fix, Some(lesson));
+    pub(super) fn fail(&mut self, is_loss: bool, explanation: Explanation, recording: &Recording) {
+        let Explanation { evidence, diagnosis, .. } = explanation;
+        (self.status, self.explanation) = (Status::Failed, format!("{} {}", evidence.join(" "), diagnosis.sentence()));
+        (self.fix, self.lesson) = (advice(diagnosis, recording), Lesson::about(diagnosis));
+        self.diagnosis = Some(diagnosis);
         self.failure = if is_loss { "lost" } else { "duplicated" };
     }
 
@@ -245,7 +249,7 @@ impl Outcome {
             };
             if self.status == Status::Passed {
                 (self.explanation, self.fix) = Default::default();
-                (self.lesson, self.records, self.table) = (None, None, None);
+                (self.diagnosis, self.lesson, self.records, self.table) = (None, None, None, None);
             }
             if test.options.is_strict() {
                 (self.status, self.failure) = (Status::Failed, "stuck");

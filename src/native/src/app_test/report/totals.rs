@@ -90,7 +90,7 @@ impl Outcome {
             true => (msg!(test_count_lower, count), msg!(test_headline_lower, count, total)),
             false => (msg!(test_count_higher, count), msg!(test_headline_higher, count, total)),
         };
-        self.fail(is_loss, explain_total(recording, example));
+        self.fail(is_loss, explain_total(recording, example), recording);
         self.table = Some(Table::of_totals(differences));
     }
 }

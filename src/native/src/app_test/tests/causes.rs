@@ -66,22 +66,52 @@ fn a_duplicate_is_explained_by_how_its_offset_was_committed() {
 fn no_commit_is_blamed_unless_one_came_before_the_output() {
     for history in [vec![FETCH], vec![FETCH, write(WriteOutcome::Acknowledged, None), COMMIT]] {
         let text = explain("", history, |_| {});
-        assert!(text.contains("do not show why") && !text.contains("committed"), "{text}");
+        assert!(text.contains(Diagnosis::Unknown.sentence()) && !text.contains("committed"), "{text}");
     }
 }
 
 #[test]
 fn a_setting_is_spelled_as_the_client_does() {
     for (library, words) in [
-        (
-            Some(Library::KafkaJs),
-            "(groupId), and commit each offset after its output is acknowledged. Set fromBeginning: true",
-        ),
-        (Some(Library::Python), "Set auto_offset_reset=\"earliest\""),
-        (None, "Set your client's equivalent of auto.offset.reset=earliest"),
+        (Some(Library::KafkaJs), "In your client, that is fromBeginning: true."),
+        (Some(Library::Python), "Set auto_offset_reset='earliest'"),
+        (None, "Your client may have other names"),
     ] {
         let history = vec![Event::Resumed { partition: 0, offset: 11, committed: None }];
         let text = explain("", history, |run| run.seen.clients.libraries.extend(library));
         assert!(text.contains(words), "{text}");
+    }
+}
+
+#[test]
+fn a_history_gets_the_cause_that_it_shows() {
+    use Diagnosis::*;
+    let (stored, refused) = (WriteOutcome::Acknowledged, WriteOutcome::Refused(ErrorCode::TopicAuthorizationFailed));
+    let [stored, refused] = [stored, refused].map(|outcome| move || write(outcome, None));
+    let (exit, at) = (|| Event::Incident(Incident::Exited("1".to_owned())), Event::Incident);
+    let twice = |between| vec![FETCH, stored(), at(between), FETCH, stored()];
+    for (outputs, history, expected) in [
+        ("", vec![FETCH, COMMIT], CommittedEarly),
+        ("", vec![FETCH, refused(), COMMIT], IgnoredWriteError),
+        ("", vec![FETCH, refused(), refused(), COMMIT], AttemptsExhausted),
+        ("", vec![FETCH, COMMIT, exit()], CommittedAtExit),
+        ("", vec![at(Incident::Outage), FETCH, COMMIT], SkippedAfterError),
+        ("", vec![FETCH, at(Incident::Restarted), FETCH, COMMIT], SeenTooEarly),
+        ("", vec![Event::Resumed { partition: 0, offset: 11, committed: Some(5) }], ResumedElsewhere),
+        ("invoices invoices", vec![FETCH, stored(), stored()], SentAgain),
+        ("invoices invoices", twice(Incident::Killed), CrashBeforeCommit),
+        ("invoices invoices", twice(Incident::Terminated), NotCommitted),
+        ("invoices invoices", twice(Incident::Paused), SessionTimeout),
+        ("invoices invoices", twice(Incident::SecondJoined), RevokedBeforeCommit),
+    ] {
+        let text = explain(outputs, history, |_| {});
+        assert!(text.contains(&format!("{} {}", expected.sentence(), expected.advice(Client::Java))), "{text}");
+    }
+}
+
+#[test]
+fn every_linked_lesson_has_a_title() {
+    for &diagnosis in Diagnosis::ALL {
+        assert_eq!(explain::Lesson::about(diagnosis).map(|lesson| lesson.id), diagnosis.lesson());
     }
 }

@@ -11,6 +11,7 @@ use super::{
     *,
 };
 use clap::Parser;
+use ottla_causes::{Client, Diagnosis};
 use ottla_world::ConnectionId;
 use std::time::Duration;
 
@@ -175,9 +176,11 @@ fn the_report_explains_a_loss_and_keeps_records_as_text() {
     let outcome = Outcome::judge(&test, Scenario::KilledAfterCommit, &baseline, &run, Trigger::Fired).unwrap();
     assert_eq!(
         outcome.explanation,
-        "Your application committed offset 45 of orders-0 before it had produced the output for offsets 42 to 44. Ottla killed \
-         it at that moment, and after the restart it resumed at 45 and skipped those records."
+        "Your application committed offset 45 of orders-0 without output for offsets 42 to 44. Ottla killed it at that \
+         moment, and after the restart it resumed at 45 and skipped those records. "
+            .to_owned() + Diagnosis::CommittedEarly.sentence()
     );
+    assert_eq!(outcome.fix, Diagnosis::CommittedEarly.advice(Client::Java));
     assert!(outcome.repeat.join(" ").ends_with("--scenario killed-after-commit -- java 'my app.jar'"));
     let others = [
         Outcome::not_tested(&test, Scenario::Paused, "<b>2"),

@@ -19,15 +19,9 @@ pub(crate) enum Library {
     FranzGo,
 }
 
-/// A setting with the value that the advice is about.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Setting {
-    Earliest,
-    AcksAll,
-    Idempotence,
-    AutoCommit,
-    GroupId,
-}
+/// The settings that [`Library::spell`] translates, as Java spells them.
+const SETTINGS: [&str; 4] =
+    ["auto.offset.reset=earliest", "acks=all", "enable.idempotence=true", "enable.auto.offset.store=false"];
 
 /// Parts of a software name, a default client ID or an assignor's name. The first match counts.
 const SIGNS: [(&str, Library); 13] = [
@@ -63,48 +57,28 @@ impl Library {
         SIGNS.iter().find(|(sign, _)| has(sign)).map(|(_, library)| *library)
     }
 
-    /// Returns `None` if the library has no such setting.
-    pub(crate) fn spell(self, setting: Setting) -> Option<&'static str> {
-        let names = match self {
-            Library::Java | Library::Librdkafka => [
-                "auto.offset.reset=earliest",
-                "acks=all",
-                "enable.idempotence=true",
-                "enable.auto.commit=true",
-                "group.id",
-            ],
-            Library::DotNet => [
+    /// The library's own form of a `NAME=VALUE`. Returns `None` if it has none, or if the table of causes spells it.
+    pub(crate) fn spell(self, setting: &str) -> Option<&'static str> {
+        let names: &[&str] = match self {
+            Library::Java | Library::Librdkafka | Library::Python => &[],
+            Library::DotNet => &[
                 "AutoOffsetReset = AutoOffsetReset.Earliest",
                 "Acks = Acks.All",
                 "EnableIdempotence = true",
-                "EnableAutoCommit = true",
-                "GroupId",
+                "EnableAutoOffsetStore = false",
             ],
-            Library::Python => [
-                "auto_offset_reset=\"earliest\"",
-                "acks=\"all\"",
-                "enable_idempotence=True",
-                "enable_auto_commit=True",
-                "group_id",
-            ],
-            Library::KafkaJs => ["fromBeginning: true", "acks: -1", "idempotent: true", "", "groupId"],
-            Library::Sarama | Library::Goka => [
+            Library::KafkaJs => &["fromBeginning: true", "acks: -1", "idempotent: true"],
+            Library::Sarama | Library::Goka => &[
                 "Consumer.Offsets.Initial = sarama.OffsetOldest",
                 "Producer.RequiredAcks = sarama.WaitForAll",
                 "Producer.Idempotent = true",
-                "",
-                "NewConsumerGroup()",
             ],
-            Library::KafkaGo => ["StartOffset: kafka.FirstOffset", "RequiredAcks: kafka.RequireAll", "", "", "GroupID"],
-            Library::FranzGo => [
-                "kgo.ConsumeResetOffset(kgo.NewOffset().AtStart())",
-                "kgo.RequiredAcks(kgo.AllISRAcks())",
-                "",
-                "",
-                "kgo.ConsumerGroup()",
-            ],
+            Library::KafkaGo => &["StartOffset: kafka.FirstOffset", "RequiredAcks: kafka.RequireAll"],
+            Library::FranzGo => {
+                &["kgo.ConsumeResetOffset(kgo.NewOffset().AtStart())", "kgo.RequiredAcks(kgo.AllISRAcks())"]
+            }
         };
-        Some(names[setting as usize]).filter(|name| !name.is_empty())
+        names.get(SETTINGS.iter().position(|known| *known == setting)?).copied()
     }
 }
 

@@ -11,6 +11,6 @@ mod pace;
 
 pub(super) use call::{Call, Decoder, Member, Protocol, with_topic_creation};
 pub(super) use gate::Gate;
-pub(super) use library::{Library, Setting};
+pub(super) use library::Library;
 pub(super) use observer::Observer;
 pub(super) use offsets::Position;

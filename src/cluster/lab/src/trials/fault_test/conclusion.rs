@@ -18,29 +18,20 @@ pub fn missing_record_verdict(offset: i64, resume_offset: Option<i64>) -> Violat
 pub enum Conclusion<'a> {
     /// It has no effect.
     Lost { id: &'a str, output: &'a str },
-    /// It has no effect, and the group has committed past it.
-    LostAfterCommit { id: &'a str, output: &'a str },
     /// It has no effect, and can still be delivered.
     StillWaiting { id: &'a str, topic: &'a str, partition: i32, offset: i64 },
     /// It has several effects.
     Duplicated { id: &'a str, output: &'a str, count: usize },
-    /// A consumer received it again.
-    Redelivered,
-    /// A producer sent its output again.
-    Retried,
 }
 
 impl fmt::Display for Conclusion<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&match *self {
             Conclusion::Lost { id, output } => msg!(test_lost, id, output),
-            Conclusion::LostAfterCommit { id, output } => msg!(test_lost_after_commit, id, output),
             Conclusion::StillWaiting { id, topic, partition, offset } => {
                 msg!(test_still_waiting, id, topic, partition, offset)
             }
             Conclusion::Duplicated { id, output, count } => msg!(test_duplicated, id, output, count),
-            Conclusion::Redelivered => msg!(test_redelivered).to_owned(),
-            Conclusion::Retried => msg!(test_retried).to_owned(),
         })
     }
 }

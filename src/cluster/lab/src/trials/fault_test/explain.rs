@@ -1,7 +1,7 @@
 //! Explains a failing run in a few sentences, and chooses the time and the line at which to open it.
 
 use super::{
-    Conclusion, RecordKind, TestOutput, TestSpec,
+    Conclusion, RecordKind, TestOutput, TestSpec, cause,
     checker::Breach,
     effects::Part,
     run::{End, Run},
@@ -9,6 +9,7 @@ use super::{
     timeline::{RunEvent, RunEventKind, Timeline},
 };
 use crate::messages::msg;
+use ottla_causes::Diagnosis;
 use ottla_shell::python::{Outcome, Position};
 use ottla_view::{CodePlace, FailingRun, LineNote, Violation};
 use ottla_world::Time;
@@ -23,6 +24,8 @@ const MAX_QUOTE_CHARS: usize = 80;
 struct Explanation {
     events: Vec<RunEvent>,
     conclusion: Vec<String>,
+    /// The cause, if the programs' calls show it.
+    diagnosis: Option<Diagnosis>,
     /// The line to open, and a time at which the program is there.
     focus: Option<(CodePlace, Time)>,
     output: String,
@@ -38,7 +41,7 @@ pub(super) fn explain(run: &Run, checkpoint: &Checkpoint, spec: &TestSpec) -> Op
         (Some(End::Crashed(execution)), ..) => crash(timeline, execution),
         (_, _, Some(record)) => about_record(timeline, breach.violation, *record),
         (_, Violation::Stuck, _) => hang(timeline),
-        (_, Violation::Uncommitted, _) => Explanation { conclusion: uncommitted(timeline), ..Explanation::default() },
+        (_, Violation::Uncommitted, _) => uncommitted(timeline),
         (_, Violation::Unavailable | Violation::NotShared, _) => unmet_requirement(run),
         _ => no_output(timeline),
     };
@@ -49,6 +52,9 @@ pub(super) fn explain(run: &Run, checkpoint: &Checkpoint, spec: &TestSpec) -> Op
             .filter(|event| explanation.until.is_none_or(|until| event.at < until)),
     );
     explanation.events.sort_by_key(|event| event.at);
+    if let Some(diagnosis) = explanation.diagnosis {
+        explanation.conclusion.push(format!("{} {}", diagnosis.sentence(), diagnosis.advice(timeline.client())));
+    }
     let last =
         |kind| explanation.events.iter().rev().filter(|event| event.kind == kind).find_map(|event| event.place.clone());
     let kinds = [RunEventKind::Fault, RunEventKind::Effect, RunEventKind::Commit, RunEventKind::Receipt];
@@ -109,21 +115,24 @@ fn about_record(timeline: Timeline<'_>, violation: Violation, record: usize) -> 
     let (id, output) = (&records[record].id, output_name(timeline.spec));
     let topic = timeline.spec.dead_letters.as_deref().unwrap_or_default();
     let mut events = timeline.events_for_record(record);
+    let mut diagnosis = None;
     let conclusion = match violation {
         Violation::Duplicated => {
             // What is committed after the last effect explains nothing.
             let last = events.iter().filter(|event| event.kind == RunEventKind::Effect).map(|event| event.at).max();
             events.retain(|event| last.is_none_or(|last| event.at <= last));
             if events.is_empty() {
-                events.extend(first_failed_delivery(timeline));
+                events.extend(timeline.first_failed_delivery());
             }
+            diagnosis = cause::of_duplicate(timeline, record, &events);
             duplicate(timeline, record, &events)
         }
         Violation::Reordered => {
             let other = checker.overtaken_by(record).unwrap_or(record);
             events.extend(timeline.events_for_record(other));
             events.retain(|event| event.kind == RunEventKind::Effect);
-            events.extend(first_failed_delivery(timeline));
+            events.extend(timeline.first_failed_delivery());
+            diagnosis = cause::of_reordering(timeline, record, other);
             reordering(timeline, record, other)
         }
         Violation::NotDeadLettered => vec![msg!(test_not_dead_lettered, id, topic)],
@@ -137,15 +146,14 @@ fn about_record(timeline: Timeline<'_>, violation: Violation, record: usize) -> 
             Some(Part::Headers) => msg!(test_no_header, id),
             Some(Part::Value) | None => msg!(test_altered_value, id, value = &records[record].value),
         }],
-        _ => loss(timeline, record, &events),
+        _ => {
+            diagnosis = cause::of_loss(timeline, record, &events);
+            loss(timeline, record, &events)
+        }
     };
     events.sort_by_key(|event| event.at);
     events.truncate(MAX_EVENTS);
-    Explanation { events, conclusion, ..Explanation::default() }
-}
-
-fn first_failed_delivery(timeline: Timeline<'_>) -> Option<RunEvent> {
-    (0..timeline.run.supervisor.executions.len()).find_map(|execution| timeline.failed_delivery(execution))
+    Explanation { events, conclusion, diagnosis, ..Explanation::default() }
 }
 
 fn loss(timeline: Timeline<'_>, record: usize, events: &[RunEvent]) -> Vec<String> {
@@ -157,7 +165,6 @@ fn loss(timeline: Timeline<'_>, record: usize, events: &[RunEvent]) -> Vec<Strin
         Some(Position { topic, partition, offset }) if !has(RunEventKind::Receipt) => {
             msg!(test_never_received, id, topic, partition, offset)
         }
-        Some(_) if has(RunEventKind::Commit) => Conclusion::LostAfterCommit { id, output: &output }.to_string(),
         None if has(RunEventKind::Effect) && !matches!(timeline.spec.output, TestOutput::Topic(_)) => {
             msg!(test_lost_before_consumer, id, output)
         }
@@ -174,21 +181,16 @@ fn duplicate(timeline: Timeline<'_>, record: usize, events: &[RunEvent]) -> Vec<
     let (id, output) = (&timeline.checkpoint.records[record].id, output_name(timeline.spec));
     let count = timeline.run.checker(timeline.checkpoint).outputs(record).count();
     let number = |kind| events.iter().filter(|event| event.kind == kind).count();
-    let is_topic = matches!(timeline.spec.output, TestOutput::Topic(_));
-    let cause = if timeline.positions(record).len() > 1 {
+    let repetition = if timeline.positions(record).len() > 1 {
         Some(msg!(test_twice_in_topic, id))
-    } else if number(RunEventKind::Receipt) > 1 {
-        Some(Conclusion::Redelivered.to_string())
-    } else if is_topic && number(RunEventKind::Effect) != 1 && first_failed_delivery(timeline).is_some() {
-        Some(msg!(test_failed_but_written).to_owned())
     } else {
-        (is_topic && number(RunEventKind::Effect) == 1).then(|| Conclusion::Retried.to_string())
+        (number(RunEventKind::Receipt) > 1).then(|| msg!(test_redelivered).to_owned())
     };
     let is_unanswered = timeline.spec.output == TestOutput::Ledger && number(RunEventKind::Effect) < count;
     let unanswered = is_unanswered.then(|| msg!(test_unanswered_charge).to_owned());
     unanswered
         .into_iter()
-        .chain(cause)
+        .chain(repetition)
         .chain([Conclusion::Duplicated { id, output: &output, count }.to_string()])
         .collect()
 }
@@ -203,12 +205,7 @@ fn reordering(timeline: Timeline<'_>, record: usize, other: usize) -> Vec<String
     let mut all = Vec::new();
     all.extend((is_split || in_source(record) != in_source(other)).then(|| msg!(test_key_split, id, later, key)));
     all.extend((!is_split).then(|| msg!(test_reordered, id, later, key, output = output_name(timeline.spec))));
-    let is_swapped = timeline
-        .positions(record)
-        .first()
-        .zip(timeline.positions(other).first())
-        .is_some_and(|(first, second)| first.partition == second.partition && second.offset < first.offset);
-    all.extend(is_swapped.then(|| msg!(test_overtaken_in_log).to_owned()));
+    all.extend(timeline.is_swapped(record, other).then(|| msg!(test_overtaken_in_log).to_owned()));
     all
 }
 
@@ -236,7 +233,7 @@ fn crash(timeline: Timeline<'_>, execution: usize) -> Explanation {
         conclusion: remark.map(str::to_owned).into_iter().collect(),
         focus,
         output: stderr(timeline, execution),
-        until: None,
+        ..Explanation::default()
     }
 }
 
@@ -273,10 +270,13 @@ fn hang(timeline: Timeline<'_>) -> Explanation {
     {
         let events = timeline.events_for_record(record);
         let is_received = events.iter().any(|event| event.kind == RunEventKind::Receipt);
-        let advice = if is_received { msg!(test_not_redelivered) } else { msg!(test_check_subscription) };
         let id = &timeline.checkpoint.records[record].id;
         explanation.conclusion.push(Conclusion::StillWaiting { id, topic: &topic, partition, offset }.to_string());
-        explanation.conclusion.extend(run.supervisor.hanging(timeline.spec, now).is_none().then(|| advice.to_owned()));
+        match run.supervisor.hanging(timeline.spec, now) {
+            Some(_) => {}
+            None if is_received => explanation.diagnosis = Some(Diagnosis::NotRedelivered),
+            None => explanation.conclusion.push(msg!(test_check_subscription).to_owned()),
+        }
         explanation.events.extend(events.into_iter().take(MAX_EVENTS));
     }
     explanation
@@ -313,12 +313,12 @@ fn no_output(timeline: Timeline<'_>) -> Explanation {
     }
 }
 
-fn uncommitted(timeline: Timeline<'_>) -> Vec<String> {
+fn uncommitted(timeline: Timeline<'_>) -> Explanation {
     let group = timeline.spec.group.as_deref().unwrap_or_default();
     let first = timeline.run.uncommitted(timeline.spec).into_iter();
     let first = first.map(|(Position { topic, partition, offset: end }, committed)| match committed {
         Some(offset) => msg!(test_committed_behind, group, topic, partition, offset, end),
         None => msg!(test_never_committed, group, topic, partition, end),
     });
-    first.chain([msg!(test_would_be_redelivered).to_owned()]).collect()
+    Explanation { conclusion: first.collect(), diagnosis: Some(Diagnosis::NotCommitted), ..Explanation::default() }
 }

@@ -4,8 +4,9 @@
 //! keeps the programs running while the random faults of the seed ([`schedule`]) are injected and healed ([`injector`]), or
 //! the [`director`] plays its [`scenario`]. Once the run has drained ([`drain`]), the [`checker`] compares the input with the
 //! [`effects`] for the [`verdict`]. The smallest failing run is shrunk by dropping faults ([`runner`]), and explained from the
-//! calls that its programs made ([`timeline`]).
+//! calls that its programs made ([`timeline`]), which may show its [`cause`].
 
+mod cause;
 mod checker;
 mod cluster_state;
 mod conclusion;

@@ -2,6 +2,7 @@
 
 use super::{StopSignal, TestSpec, injector::Injection, run::Run, schedule::FaultAction, setup::Checkpoint};
 use crate::messages::msg;
+use ottla_causes::Client;
 use ottla_shell::python::{CallRecord, Outcome, Position};
 use ottla_view::{CodePlace, LineNote};
 use ottla_world::Time;
@@ -69,6 +70,14 @@ impl<'a> Timeline<'a> {
         format!("{function}()")
     }
 
+    /// The library that advice is for.
+    pub(super) fn client(self) -> Client {
+        let mut statuses = self.run.supervisor.executions.iter().filter_map(|execution| execution.status.as_ref());
+        let is_kafka_python =
+            statuses.any(|it| it.source.contains("KafkaConsumer(") || it.source.contains("KafkaProducer("));
+        if is_kafka_python { Client::KafkaPython } else { Client::Librdkafka }
+    }
+
     fn file(self, execution: usize) -> &'a str {
         let execution = &self.run.supervisor.executions[execution];
         execution.status.as_ref().map_or(&self.spec.programs[execution.program].run, |status| &status.file)
@@ -101,6 +110,14 @@ impl<'a> Timeline<'a> {
     pub(super) fn positions(self, record: usize) -> Vec<Position> {
         let all = self.run.positions(self.checkpoint, self.spec).into_iter();
         all.filter(|(other, _)| *other == record).map(|(_, position)| position).collect()
+    }
+
+    /// Whether a partition has `other` before `record`.
+    pub(super) fn is_swapped(self, record: usize, other: usize) -> bool {
+        let [first, second] = [record, other].map(|it| self.positions(it).into_iter().next());
+        first
+            .zip(second)
+            .is_some_and(|(first, second)| first.partition == second.partition && second.offset < first.offset)
     }
 
     /// What the programs did with a record, in no particular order.
@@ -217,8 +234,12 @@ impl<'a> Timeline<'a> {
         Some(RunEvent { kind: RunEventKind::Other, at, sentence, place: None })
     }
 
+    pub(super) fn first_failed_delivery(self) -> Option<RunEvent> {
+        (0..self.run.supervisor.executions.len()).find_map(|execution| self.failed_delivery(execution))
+    }
+
     /// The first delivery report of an execution that has an error.
-    pub(super) fn failed_delivery(self, execution: usize) -> Option<RunEvent> {
+    fn failed_delivery(self, execution: usize) -> Option<RunEvent> {
         let call = self.calls(execution).find(|call| matches!(call.outcome, Outcome::Reported { failed: 1.., .. }))?;
         let (program, line) = (self.execution_name(execution), call.line);
         let sentence = msg!(test_delivery_fails, who = program, line, name = self.call_name(execution, &call.name));
