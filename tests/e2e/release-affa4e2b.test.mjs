@@ -27,7 +27,7 @@ test('the drafts, the class and the own lesson open with their progress', async 
 
   await page.goto(url + await sample('class-link.txt'));
   await page.getByRole('heading', { name: 'Día uno' }).waitFor();
-  assert.deepEqual(await page.locator('.class-lessons li > span').allInnerTexts(), ['Started', 'Started (started earlier)', 'Not started']);
+  assert.deepEqual(await page.locator('.class-lessons li > span').allInnerTexts(), ['Started, 0 of 1 prediction correct', 'Started (started earlier)', 'Not started']);
 
   await page.goto(url + await sample('own-link.txt'));
   await topic(page, 'tickets').getByRole('button', { name: 'printer on fire' }).first().waitFor();

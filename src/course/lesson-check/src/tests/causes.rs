@@ -70,7 +70,7 @@ fn why_names_the_cause_of_each_puzzle() {
     let puzzles = [
         ("acks", "AcksOne"),
         ("at-least-once", "CrashBeforeCommit"),
-        ("committed", "NotCommitted"),
+        ("committed", "NeverCommitted"),
         ("isolation", "OpenTransaction"),
         ("retries", "Reordered"),
         ("slow-poll", "PollTimeout"),
