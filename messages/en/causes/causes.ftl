@@ -103,7 +103,7 @@ fix-aborted-offsets = That is how transactions recover. Consumers of the output 
 service-retry = The application got no response from the service that it calls, and repeated its request.
 fix-service-retry = Give each request a key by which the service recognizes a repeat.
 split-key = Records with one key are in two partitions, because their producers hash keys differently. Kafka keeps order only within a partition.
-fix-split-key = That is Java's hash, murmur2. Records that are already stored stay in their partitions.
+fix-split-key = That is a setting of librdkafka, and selects Java's hash. Records that are already stored stay in their partitions.
 
 ## Transactions
 

@@ -26,7 +26,7 @@ report-broker-removed = broker { $id }: removed
 report-cancelled = request fault { $number } was cancelled
 report-client-paused = { $name } was paused
 report-client-resumed = { $name } was resumed
-report-client-restarted = { $name } was started again
+report-client-restarted = { $name } was restarted
 report-client-ended = { $code ->
     [137] { $name } was killed
     [130] { $name } was interrupted

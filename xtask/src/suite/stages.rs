@@ -108,7 +108,8 @@ pub(super) const SLOW: &[Stage] = &[
         check: || {
             run(
                 "properties",
-                cargo(&["test", "--workspace", "--locked", "_properties::"]).env("OTTLA_PROPERTY_RUNS", "150"),
+                cargo(&["test", "--workspace", "--locked", "--", "count_properties::", "why_properties::"])
+                    .env("OTTLA_PROPERTY_RUNS", "150"),
             )
         },
     },

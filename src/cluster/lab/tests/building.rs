@@ -120,11 +120,11 @@ fn the_report_has_the_system_and_the_faults_of_the_menus() {
         "`c 2` was killed",
         r"a rolling restart of the consumers of a\|b began",
         "`c 1` was stopped",
-        "`c 1` was started again",
+        "`c 1` was restarted",
         "`c 3` was stopped",
-        "`c 3` was started again",
+        "`c 3` was restarted",
         "`shop` was stopped",
-        "`shop` was started again",
+        "`shop` was restarted",
     ];
     assert_eq!(faults[..expected.len()], expected, "{report}");
     assert!(
