@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>ottla</groupId>
   <artifactId>ottla-junit</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <description>A JUnit extension that runs a Kafka-compatible cluster and injects faults</description>
 
   <licenses>
