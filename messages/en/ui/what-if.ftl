@@ -26,6 +26,7 @@ what-if-plays = Replaying the run…
 what-if-same = No difference yet.
 what-if-always-same = Both runs have the same outcome for producers and consumers.
 # The changes on offer for a fault, and for the whole run.
+what-if-except-files = { $change } (except in files)
 what-if-omit = skip it
 what-if-other-seed = different seed
 what-if-earlier = { $duration } earlier

@@ -56,6 +56,9 @@ const SETTINGS: [Setting; 9] = [
     setting("unclean.leader.election.enable", &[], SWITCH, Scope::Command),
     setting(STRATEGY, &[], &ASSIGNORS, Scope::Group),
 ];
+/// The words of a command whose client takes its settings from code or from a file, which a suggestion does not change.
+const FILE_READERS: [&str; 6] =
+    ["python", "python3", "--producer.config", "--consumer.config", "--command-config", "-F"];
 /// How far an input can be moved earlier or later, in milliseconds.
 const SHIFT_MS: i64 = 5_000;
 
@@ -144,6 +147,8 @@ pub(crate) fn options_in_run(
         LabInput::Type { text, .. } if !is_fault(text) => text,
         _ => return fault_options(at_us, input),
     };
+    let reads_file = |(_, input): &(u64, &LabInput)| matches!(input, LabInput::Type { text, .. } if FILE_READERS.iter().any(|word| word_ends(text, word).count() > 0));
+    let has_files = inputs.iter().any(reads_file);
     let option = |label: String, scope: Scope, rewrite: &dyn Fn(&str) -> Option<String>| {
         let replacement = |&(other_us, other): &(u64, &LabInput)| {
             let LabInput::Type { terminal, text } = other else { return None };
@@ -156,6 +161,8 @@ pub(crate) fn options_in_run(
             Some((other_us, other.clone(), LabInput::Type { terminal: *terminal, text }))
         };
         rewrite(line)?;
+        let label =
+            if has_files && scope != Scope::Command { msg!(what_if_except_files, change = label) } else { label };
         Some(WhatIfOption { label, variation: Variation::Inputs(inputs.iter().filter_map(replacement).collect()) })
     };
     let mut options = Vec::new();
@@ -251,7 +258,7 @@ pub(crate) fn option_for_setting(
     let earlier = inputs.iter().rev().filter(|(at_us, _)| *at_us <= until_us);
     let own = earlier.filter(|(_, input)| matches!(input, LabInput::Type { text, .. } if names_topic(text)));
     let typed = own.flat_map(|(at_us, input)| options_in_run(inputs, *at_us, input, is_zookeeper));
-    typed.chain(cluster_options(0)).find(|option| option.label == setting)
+    typed.chain(cluster_options(0)).find(|option| option.label.split(' ').next() == Some(setting))
 }
 
 #[cfg(test)]
@@ -332,6 +339,17 @@ mod tests {
         assert_eq!(fixed(&lines, 1, "acks=all"), expected);
         assert_eq!(fixed(&lines, 4, "acks=0")[2], "order-producer --property acks=0 --topic tips");
         assert!(fixed(&lines, 0, "acks=all").is_empty());
+    }
+
+    #[test]
+    fn the_name_says_that_a_program_keeps_its_setting() {
+        let lines = ["order-producer --topic tips --property acks=1 &", "python3 shop.py"];
+        let lines = lines.map(|text| LabInput::Type { terminal: 0, text: text.to_owned() });
+        let label = |count| {
+            let inputs = Vec::from_iter((0..).zip(&lines[..count]));
+            option_for_setting(&inputs, ("tips", 1), "acks=all", false).unwrap().label
+        };
+        assert_eq!([label(1), label(2)], ["acks=all", "acks=all (except in files)"]);
     }
 
     #[test]
