@@ -3,7 +3,7 @@
 
 use crate::python_host::InProcess;
 use ottla_causes::{Change, Client, Diagnosis, Scope, Value};
-use ottla_lab::{Lab, LabConfig};
+use ottla_lab::{KafkaVersion, Lab, LabConfig};
 use ottla_view::{CountKind, Finding, LabInput, Reader, Symptom};
 use std::collections::BTreeMap;
 
@@ -87,7 +87,8 @@ fn causes(steps: &[String]) -> Vec<Finding> {
     let settings = steps.iter().filter_map(|step| step.strip_prefix("set ")?.split_once('='));
     let settings = settings.map(|(key, value)| (key.to_owned(), value.to_owned())).collect();
     let controllers = steps.iter().find_map(|step| step.strip_prefix("controllers ")?.parse().ok()).unwrap_or(3);
-    let mut lab = Lab::new(LabConfig { settings, controllers, ..LabConfig::default() }).unwrap();
+    let version = if steps.iter().any(|step| step == "zookeeper") { KafkaVersion::V2_8 } else { KafkaVersion::V4_3 };
+    let mut lab = Lab::new(LabConfig { settings, controllers, version, ..LabConfig::default() }).unwrap();
     assert!(lab.settle());
     for step in steps {
         match step.split_once(' ').unwrap_or_default() {

@@ -151,12 +151,14 @@ table! {
 
     // Repeated and reordered records
     ProducerRetry, producer_retry, "idempotence", _ => set(IDEMPOTENCE, msg!(fix_producer_retry));
+    ResentAfterLoss, resent_after_loss, "idempotent-consumer", _ => words(msg!(fix_resent_after_loss)).with(Idempotent);
     Reordered, reordered, "retries", _ => set(IDEMPOTENCE, msg!(fix_reordered));
     CrashBeforeCommit, crash_before_commit, "at-least-once", _ => words(msg!(fix_crash_before_commit)).with(Idempotent);
     NotCommitted, not_committed, "committed",
         Spring => set(SHORTER_POLLS, msg!(fix_not_committed_spring)),
         Librdkafka => words(msg!(fix_not_committed_librdkafka)),
         _ => words(msg!(fix_not_committed));
+    CommitLost, commit_lost, "offsets-topic", _ => words(msg!(fix_commit_lost)).with(Idempotent);
     RevokedBeforeCommit, revoked_before_commit, "rebalance",
         _ => words(msg!(fix_revoked_before_commit)).with(Idempotent);
     PollTimeout, poll_timeout, "slow-poll",
@@ -226,6 +228,7 @@ table! {
     Unassigned, unassigned, "more-partitions",
         Librdkafka => set(FASTER_REFRESH, msg!(fix_unassigned)),
         _ => set(FRESHER_METADATA, msg!(fix_unassigned));
+    EpochOfDeletedTopic, epoch_of_deleted_topic, "count-and-purge", _ => words(msg!(fix_topic_recreated));
     NotSubscribed, not_subscribed, "python-consumer", _ => words(msg!(fix_not_subscribed));
     Paused, paused, "poll", _ => words(msg!(fix_paused));
     NotPolling, not_polling, "slow-poll", _ => words(msg!(fix_not_polling));

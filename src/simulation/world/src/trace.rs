@@ -30,9 +30,9 @@ pub enum TraceEvent {
     Cut { at: Time, host: HostId, path: Arc<str>, data: Bytes },
     /// A fault was injected.
     Fault { at: Time, fault: Fault },
-    /// A process started connecting to `HOST:PORT`. `error` is set if the attempt is expected to fail. Only worlds with
-    /// containers report this event.
-    Connecting { at: Time, pid: Pid, address: String, error: Option<ConnectError> },
+    /// A process started connecting to `HOST:PORT`. `to` is the host and port behind that address, and `error` is set
+    /// if the attempt is expected to fail.
+    Connecting { at: Time, pid: Pid, address: String, to: Option<(HostId, u16)>, error: Option<ConnectError> },
     /// A process got a signal that was not injected as a fault.
     Signalled { at: Time, pid: Pid, signal: crate::Signal },
 }

@@ -194,6 +194,12 @@ impl Cluster {
         self.nodes.iter().find(|(_, node)| node.host == host && host != self.laptop).map(|(id, _)| *id)
     }
 
+    /// The node that a host's port belongs to, whether or not it is running.
+    pub(crate) fn node_at(&self, (host, port): (HostId, u16)) -> Option<i32> {
+        let on_laptop = || self.nodes.iter().find(|(_, node)| (node.host, node.port) == (host, port));
+        self.node_owning(host).or_else(|| on_laptop().map(|(id, _)| *id))
+    }
+
     /// The node that a process belongs to or runs on, or [`LAPTOP`] for a program on the laptop.
     pub fn node_of(&self, info: &ProcessInfo) -> i32 {
         let is_node = self.nodes.iter().find(|(_, n)| n.pid == Some(info.pid));

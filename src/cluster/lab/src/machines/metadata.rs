@@ -1,7 +1,7 @@
 //! Reads the cluster's metadata, and the state of partition leaders, from the servers that are alive.
 
 use super::{Cluster, NodeKind};
-use ottla_broker::ReplicaMarks;
+use ottla_broker::{BrokerNode, ReplicaMarks};
 use ottla_controller::{
     MetadataImage,
     znodes::{CONTROLLER, broker_of_controller},
@@ -20,6 +20,22 @@ pub(crate) fn metadata_of(world: &World, cluster: &Cluster) -> Option<Arc<Metada
         let brokers = cluster.ids(NodeKind::Broker).filter_map(|id| cluster.broker(world, id));
         brokers.map(|b| b.metadata().cloned().unwrap_or_default()).max_by_key(|image| image.offset())
     })
+}
+
+/// The broker that is the latest controller in ZooKeeper mode, and its metadata.
+pub(crate) fn zk_controller<'w>(
+    world: &'w World,
+    cluster: &Cluster,
+) -> Option<(&'w BrokerNode, &'w Arc<MetadataImage>)> {
+    let brokers = cluster.ids(NodeKind::Broker).filter_map(|id| cluster.broker(world, id));
+    let controllers = brokers.filter_map(|broker| Some((broker, broker.zk_controller_metadata()?)));
+    controllers.max_by_key(|(_, (epoch, _))| *epoch).map(|(broker, (_, image))| (broker, image))
+}
+
+/// Whether the running brokers have been told to delete a topic that stays in ZooKeeper until the others are back.
+pub(crate) fn is_being_deleted(world: &World, cluster: &Cluster, topic: &str) -> bool {
+    let Some((broker, image)) = zk_controller(world, cluster) else { return false };
+    image.topic(topic).is_some_and(|topic| broker.is_pending_deletion(&topic.id))
 }
 
 /// The offsets and log of a partition's leader.

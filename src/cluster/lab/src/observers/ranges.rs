@@ -16,17 +16,16 @@ impl Ranges {
         self.iter().map(|range| range.end.abs_diff(range.start)).sum()
     }
 
+    pub(crate) fn shifted(&self, by: i64) -> Ranges {
+        Ranges(self.iter().map(|range| range.start + by..range.end + by).collect())
+    }
+
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
     pub(crate) fn first(&self) -> Option<i64> {
         self.0.first().map(|range| range.start)
-    }
-
-    /// The offset after the last one, or 0.
-    pub(crate) fn end(&self) -> i64 {
-        self.0.last().map_or(0, |range| range.end)
     }
 
     pub(crate) fn contains(&self, offset: i64) -> bool {

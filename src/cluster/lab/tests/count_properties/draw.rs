@@ -75,7 +75,8 @@ impl System {
         let request = pick(rng, &["lose-response", "lose-response", "delay 4s", "delay-response 4s"]);
         let reset =
             format!("--reset-offsets --execute --topic {topic} {}", pick(rng, &["--to-earliest", "--to-latest"]));
-        match rng.below(18) {
+        let late_answer = format!("fault request Produce delay-response 9s --topic {topic} --count 3; sleep 1");
+        match rng.below(20) {
             0 | 1 => format!("{delete}; sleep 3"),
             2 => format!("{delete}; {create}; sleep 3"),
             3 => format!("kill -STOP {consumer}; {delete}; {create}; sleep 4; kill -CONT {consumer}"),
@@ -90,7 +91,9 @@ impl System {
             14 => format!("kill -9 {all}; sleep 2"),
             15 => format!("kill {all}; sleep 3; kafka-consumer-groups.sh {ALL_SERVERS} --group billing {reset}"),
             16 => format!("{}; sleep 1", self.topics("--alter --partitions 4")),
-            _ => format!("fault link {broker} clients slow 500ms; sleep 2; kill -9 {producer}; sleep 2"),
+            17 => format!("fault link {broker} clients slow 500ms; sleep 2; kill -9 {producer}; sleep 2"),
+            18 => format!("{late_answer}; {delete}; {create}; sleep 4"),
+            _ => format!("{late_answer}; for n in 1 2 3; do fault power-cut $n; done; sleep 2"),
         }
     }
 }

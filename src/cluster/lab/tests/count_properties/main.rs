@@ -62,8 +62,9 @@ fn check_group(run: &Run, group: &str, orders: impl Iterator<Item = u64>) -> [u6
     let sent = run.with(Role::Producer).map(sent_by).sum::<Option<u64>>().unwrap_or(row.counts[CountKind::Sent]);
     let refused = BTreeSet::from_iter(run.with(Role::Producer).flat_map(|program| orders_in(&program.stderr)));
     let (processed, twice) = tally(orders);
-    let lost = sent - processed.union(&refused).count() as u64;
-    let expected = [sent, refused.len() as u64, 0, processed.len() as u64, 0, lost, twice.len() as u64];
+    let (missing, waiting) = (sent - processed.union(&refused).count() as u64, run.stuck(&row));
+    let lost = missing.saturating_sub(waiting);
+    let expected = [sent, refused.len() as u64, 0, processed.len() as u64, waiting, lost, twice.len() as u64];
     assert_eq!(CountKind::ALL.map(|kind| row.counts[kind]), expected, "{group}: {:?}", CountKind::ALL);
     for kind in [CountKind::Refused, CountKind::Lost, CountKind::Twice] {
         let why = run.lab.why(&Symptom::Count(topic.to_owned(), reader.clone(), kind)).unwrap();

@@ -5,7 +5,7 @@ use super::{
     draw::{OUTPUT, System},
 };
 use ottla_lab::{Lab, Spawned};
-use ottla_view::CountKind;
+use ottla_view::{CountKind, CountRow, Diagnosis, Symptom};
 use ottla_world::Rng;
 
 const SHELL: Shell = Shell::new(Wait::PollMs(100), 200_000);
@@ -13,6 +13,7 @@ const SHELL: Shell = Shell::new(Wait::PollMs(100), 200_000);
 const MAX_DRAIN_S: u64 = 240;
 /// Long enough for a new consumer to replace a dead one, and to find its position.
 const JOIN_MS: u64 = 15_000;
+const ZOOKEEPER_SESSION_MS: u64 = 20_000;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Role {
@@ -132,15 +133,25 @@ impl Run {
         }
     }
 
+    /// The number of waiting records that a consumer will not fetch, because it has a deleted topic's leader epoch.
+    pub(super) fn stuck(&self, row: &CountRow) -> u64 {
+        let why = self.lab.why(&Symptom::Count(row.topic.clone(), row.reader.clone(), CountKind::Waiting));
+        let findings = why.into_iter().flat_map(|why| why.findings);
+        findings.filter(|it| it.diagnosis == Diagnosis::EpochOfDeletedTopic).map(|it| it.records).sum()
+    }
+
     /// Lets the producers end, and new consumers get to the end of the logs. The old ones may not know of a new partition.
     pub(super) fn finish(&mut self) {
         self.wait_until(|run| run.running().all(|program| program.role != Role::Producer));
+        // With ZooKeeper, a broker does not start until its previous session has expired.
+        self.wait(ZOOKEEPER_SESSION_MS);
+        self.heal();
         let pids = Vec::from_iter(self.consumer_pids().iter().map(u32::to_string));
         self.type_line(&format!("kill {}", pids.join(" ")));
         self.wait_until(|run| run.running().next().is_none());
         self.start_consumers();
         self.wait(JOIN_MS);
-        self.wait_until(|run| run.lab.counts().iter().all(|row| row.counts[CountKind::Waiting] == 0));
+        self.wait_until(|run| run.lab.counts().iter().all(|row| row.counts[CountKind::Waiting] == run.stuck(row)));
         // The last booking is on its way to the ledger.
         self.wait(500);
     }

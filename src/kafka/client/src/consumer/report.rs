@@ -47,6 +47,11 @@ impl Consumer {
         self.position(partition).is_some_and(|position| position > offset || is_buffered)
     }
 
+    /// The highest leader epoch of a partition that it has seen. It ignores metadata with a lower one.
+    pub fn last_seen_epoch(&self, partition: &crate::TopicPartition) -> Option<i32> {
+        self.network.metadata.last_seen_epoch(partition)
+    }
+
     /// Whether the application has paused a partition.
     pub fn has_paused(&self, partition: &crate::TopicPartition) -> bool {
         self.lasting_pauses.contains(partition)

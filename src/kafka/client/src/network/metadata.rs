@@ -364,6 +364,10 @@ impl Metadata {
         true
     }
 
+    pub(crate) fn last_seen_epoch(&self, partition: &TopicPartition) -> Option<i32> {
+        self.epochs.get(partition).copied()
+    }
+
     /// Stores a leader epoch and requests a refresh, if the epoch is newer than the cached one.
     pub(crate) fn update_last_seen_epoch(&mut self, partition: &TopicPartition, epoch: i32) {
         if self.epochs.get(partition).is_some_and(|cached_epoch| epoch > *cached_epoch) {

@@ -94,12 +94,10 @@ impl World {
 
     /// Traces a connection attempt and its expected error, if any. Does nothing in a world without containers.
     pub(super) fn trace_connecting(&mut self, pid: Pid, name: &str, port: u16) {
-        if !self.resolver(pid).has_containers() {
-            return;
-        }
         let listener = |to: Route| self.listener(to.host, to.port, to.interface).ok_or(ConnectError::Refused);
         let (at, error) = (self.now, self.route(pid, name, port).and_then(listener).err());
-        self.record(|| TraceEvent::Connecting { at, pid, address: format!("{name}:{port}"), error });
+        let to = self.destination(pid, name, port).ok();
+        self.record(|| TraceEvent::Connecting { at, pid, address: format!("{name}:{port}"), to, error });
     }
 
     pub(super) fn enter_container(&mut self, pid: Pid, name: &str) {

@@ -2,11 +2,12 @@
 //! Lessons judge tasks by this.
 
 use super::{HttpCall, PartitionKey};
+use crate::machines::Cluster;
 use ottla_client::{Consumer, Producer, ShareConsumer};
 use ottla_collections::{OrderedMap, OrderedSet};
 use ottla_records::{Batch, Limits};
 use ottla_shell::{Library, Partitioner, python::OffsetMarked};
-use ottla_world::{Fault, HostId, Pid, Signal, Sink, Time, TraceEvent, World};
+use ottla_world::{Fault, Pid, Signal, Sink, Time, TraceEvent, World};
 use std::{
     collections::{BTreeMap, BTreeSet},
     ops::Range,
@@ -54,6 +55,8 @@ pub struct Behavior {
     pub(crate) partitioner: Option<Partitioner>,
     /// When it was last suspended. The end is `Time::MAX` until it is resumed.
     pub(crate) suspension: Option<Range<Time>>,
+    /// The node that it first tried to connect to.
+    pub(crate) first_node: Option<i32>,
     pub(crate) marks: Marks,
     inspections: u32,
     batch_crcs: OrderedSet<u32>,
@@ -126,15 +129,20 @@ impl Behaviors {
         Arc::make_mut(&mut self.0).get_mut(&pid).map(Arc::make_mut)
     }
 
-    pub(super) fn observe(&mut self, world: &World, laptop: HostId, event: &TraceEvent) {
+    pub(super) fn observe(&mut self, world: &World, cluster: &Cluster, event: &TraceEvent) {
         match event {
-            TraceEvent::Started { pid, host, .. } if *host == laptop => self.record_start(world, *pid),
+            TraceEvent::Started { pid, host, .. } if *host == cluster.laptop() => self.record_start(world, *pid),
             TraceEvent::Sent { from, frame, .. } => match HttpCall::from_request(frame) {
                 Some(call) => self.record_http_request(*from, call),
                 None => self.inspect_clients(world, *from),
             },
             TraceEvent::Delivered { to, frame, .. } if frame.starts_with(b"HTTP/") => {
                 self.record_http_response(*to, frame)
+            }
+            TraceEvent::Connecting { pid, to: Some(to), .. } if let Some(node) = cluster.node_at(*to) => {
+                if let Some(behavior) = self.get_mut_if(*pid, |behavior| behavior.first_node.is_none()) {
+                    behavior.first_node = Some(node);
+                }
             }
             TraceEvent::Printed { pid, sink, data, .. } => self.record_output(*pid, sink, data),
             TraceEvent::Signalled { at, pid, signal }

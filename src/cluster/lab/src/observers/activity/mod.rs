@@ -336,7 +336,7 @@ impl Activity {
     /// Records a trace event and returns the event log lines that it produces.
     pub(crate) fn observe(&mut self, world: &World, cluster: &Cluster, event: &TraceEvent) -> Vec<EventLine> {
         self.poll(world, cluster, event);
-        self.behaviors.observe(world, cluster.laptop(), event);
+        self.behaviors.observe(world, cluster, event);
         match event {
             TraceEvent::Note { at, pid, note } => self.observe_note(world, cluster, (*at, *pid), note),
             TraceEvent::Opened { connection, client, server, port, .. } => {
@@ -372,7 +372,9 @@ impl Activity {
                 self.ledger.exited(*at, *pid);
                 self.forget(*at, *pid);
             }
-            TraceEvent::Connecting { pid, address, error, .. } if ottla_shell::clients_of(world, *pid).is_some() => {
+            TraceEvent::Connecting { pid, address, error, .. }
+                if world.resolver(*pid).has_containers() && ottla_shell::clients_of(world, *pid).is_some() =>
+            {
                 self.routes.connecting(world, *pid, address, *error);
             }
             TraceEvent::Cut { at, host, path, data } => {

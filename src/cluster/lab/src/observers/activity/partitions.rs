@@ -1,7 +1,10 @@
 //! The history of the partitions of non-internal topics: changes of leader, ISR or replicas. The metadata is polled for
 //! a few seconds after each controller decision.
 
-use crate::machines::{Cluster, metadata::metadata_of};
+use crate::machines::{
+    Cluster,
+    metadata::{metadata_of, zk_controller},
+};
 use ottla_collections::OrderedMap;
 use ottla_controller::{
     MetadataImage,
@@ -87,8 +90,12 @@ impl Partitions {
             return;
         }
         self.next_poll_at = (now < self.poll_until).then(|| now.plus_millis(POLL_INTERVAL_MS));
-        let image = metadata_of(world, cluster).filter(|image| image.offset() != self.offset);
-        if let Some(image) = image {
+        // With ZooKeeper, the offset of a broker's metadata does not change with each update.
+        let image = match cluster.version().has_zookeeper() {
+            true => zk_controller(world, cluster).map(|(_, image)| image.clone()),
+            false => metadata_of(world, cluster),
+        };
+        if let Some(image) = image.filter(|image| image.offset() != self.offset) {
             self.offset = image.offset();
             self.record_changes(now, &image);
         }

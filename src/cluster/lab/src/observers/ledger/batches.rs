@@ -5,7 +5,6 @@ use crate::messages::msg;
 use ottla_client::flow::RequestRef;
 use ottla_records::{Batch, BatchHeader};
 use ottla_view::LAPTOP;
-use ottla_wire::Uuid;
 use ottla_world::{ConnectionId, Pid, Time};
 use std::ops::Range;
 
@@ -47,8 +46,7 @@ pub(super) struct SentBatch {
     pub(super) log_offsets: Vec<i64>,
     /// Whether its records are counted by their offsets, even if the log has lost them since.
     pub(super) is_placed: bool,
-    /// The ID of a deleted topic that had it, and its first offset there.
-    pub(super) in_deleted_topic: Option<(Uuid, i64)>,
+    pub(super) was_in_deleted_topic: bool,
     /// The batch itself if it is small, for the list of lost records.
     pub(super) contents: Option<Batch>,
 }

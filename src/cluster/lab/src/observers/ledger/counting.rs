@@ -9,7 +9,7 @@ use super::{
 use crate::{
     machines::{
         Cluster,
-        metadata::{leader_marks, metadata_of},
+        metadata::{is_being_deleted, leader_marks, metadata_of},
     },
     observers::delivery::Delivery,
 };
@@ -85,7 +85,7 @@ impl Ledger {
         if let Some(((place, _), election)) = place.zip(self.elections.get(&key)) {
             let leader = Some((election.node, election.epoch));
             let details = EntryDetails { leader, is_stale: true, outcome_at: at, ..sent.details() };
-            flow.stored(key.1).lose(Gone::of_batch(&sent, key.1, place, details), false);
+            flow.lose_late(key.1, &sent, Gone::of_batch(&sent, key.1, place, details));
         }
     }
 
@@ -123,6 +123,9 @@ impl Ledger {
             }
         }
         for topic in Vec::from_iter(self.flows.keys().cloned()) {
+            if is_being_deleted(world, cluster, &topic) {
+                self.topic_deleted(now, &topic);
+            }
             for pid in Vec::from_iter(self.flows[&topic].sends.senders.keys().copied()) {
                 let oldest = in_transit(pid);
                 if oldest.is_none() && !world.is_alive(pid) {
@@ -156,6 +159,9 @@ impl Ledger {
     /// Sets a deleted topic's logs aside. Its records stay in the counts, and its batches in their producers.
     fn topic_deleted(&mut self, now: Time, topic: &str) {
         self.pending_deletions.remove(topic);
+        if self.flow(topic).is_some_and(|flow| flow.is_gone() && flow.topic_id.is_nil()) {
+            return;
+        }
         self.elections.retain(|(name, _), _| name != topic);
         let mut flow = self.flows.get_mut(topic).map(Arc::make_mut);
         for ((_, partition), ledger) in self.partitions.iter_mut().filter(|((name, _), _)| name == topic) {

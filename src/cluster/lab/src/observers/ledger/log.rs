@@ -63,7 +63,7 @@ impl Ledger {
         let Some(ledger) = self.partitions.get_mut(key).map(Arc::make_mut) else { return };
         let diverged = ledger.divergence(marks);
         if let Some(flow) = self.flows.get_mut(&key.0).map(Arc::make_mut) {
-            flow.truncate(key.1, diverged, ledger, (election.node, election.epoch));
+            flow.truncate(key.1, diverged, ledger, election);
         }
         ledger.truncate(diverged);
         // An earlier leader can return with what its successors lacked.

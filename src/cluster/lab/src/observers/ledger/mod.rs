@@ -28,7 +28,7 @@ mod partition;
 mod rows;
 
 use crate::{
-    machines::Cluster,
+    machines::{Cluster, metadata::is_being_deleted},
     messages::msg,
     observers::{
         activity::{PartitionKey, PartitionStep},
@@ -327,8 +327,10 @@ impl Ledger {
                     ((topic.clone(), *partition), Election { node, epoch: *epoch, line: line.clone() });
                 // A broker that is behind the metadata log takes part in elections that are over.
                 let is_over = self.elections.get(&key).is_some_and(|latest| latest.epoch > *epoch);
-                let is_deleted =
-                    |marks: &ReplicaMarks<'_>| self.flow(topic).is_some_and(|it| it.is_deleted(marks.topic_id));
+                let is_deleted = |marks: &ReplicaMarks<'_>| {
+                    self.flow(topic).is_some_and(|it| it.is_deleted(marks.topic_id))
+                        || is_being_deleted(world, cluster, topic)
+                };
                 if let Some(marks) = marks.filter(|marks| !is_over && !is_deleted(marks)) {
                     self.follow_leader(&key, &election, &marks);
                     self.elections.insert(key, Arc::new(election));

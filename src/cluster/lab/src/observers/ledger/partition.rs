@@ -136,7 +136,7 @@ impl PartitionLedger {
             attempts: vec![attempt],
             log_offsets: Vec::new(),
             is_placed: false,
-            in_deleted_topic: None,
+            was_in_deleted_topic: false,
             // A copy does not keep the producer's whole buffer in memory.
             contents: bytes.map(|bytes| Batch { header: *header, bytes: bytes.to_vec().into() }),
         };
@@ -175,7 +175,7 @@ impl PartitionLedger {
         let append = own.max_by_key(|(_, it)| it.is_in_log).or_else(|| self.appends_at(base_offset).last());
         let mut arrivals = sent.into_iter().flat_map(|sent| sent.arrivals());
         let first_arrival = arrivals.next().unwrap_or((exchange.at, exchange.node));
-        let is_deleted = sent.is_some_and(|sent| sent.in_deleted_topic.is_some() && sent.log_offsets.is_empty());
+        let is_deleted = sent.is_some_and(|sent| sent.was_in_deleted_topic && sent.log_offsets.is_empty());
         let batch = Acknowledged {
             asked_at: arrivals.next_back().unwrap_or(first_arrival).0,
             at: exchange.at,

@@ -24,8 +24,10 @@ impl Chain<'_> {
 
     pub(super) fn explain_waiting(&mut self, topic: &str, reader: Option<&Reader>) {
         let Some(flow) = self.lab.ledger().flow(topic) else { return };
-        for (pid, records) in self.lab.ledger().in_producers(topic).filter(|(_, records)| *records > 0) {
-            self.explain_held_records(pid, topic, records);
+        for (pid, records) in self.lab.ledger().in_producers(topic) {
+            if let records @ 1.. = records.saturating_sub(flow.processed_in_producer(reader, pid)) {
+                self.explain_held_records(pid, topic, records);
+            }
         }
         let Some(reader) = reader else { return };
         for partition in flow.partitions.keys() {
@@ -85,11 +87,15 @@ impl Chain<'_> {
     fn explain_unreadable(&mut self, pid: Pid, key: &PartitionKey, next: i64) -> Option<Verdict> {
         let (now, consumer) = (self.lab.now(), ottla_shell::clients_of(self.lab.world(), pid)?.consumer?);
         let partition = TopicPartition::new(&key.0, key.1);
+        let state = self.state_at(key, now)?;
+        if consumer.last_seen_epoch(&partition) > Some(state.leader_epoch) && self.is_recreated(&key.0) {
+            self.add_recreation(&key.0, now);
+            return Some(Verdict::new(Diagnosis::EpochOfDeletedTopic));
+        }
         if consumer.position(&partition).is_some_and(|position| position > next) {
             // The application already has it.
             return None;
         }
-        let state = self.state_at(key, now)?;
         let Some(leader) = state.leader else { return self.explain_leaderless_at(key, now) };
         if let Some(verdict) = self.explain_denial(pid, now).or_else(|| self.explain_unreachable(pid, leader, now)) {
             return Some(verdict);

@@ -28,10 +28,12 @@ pub(super) fn is_by_duration(policy: &str) -> bool {
 impl<'a> Chain<'a> {
     pub(super) fn explain_losses(&mut self, topic: &str, reader: Option<&Reader>) {
         let Some(flow) = self.lab.ledger().flow(topic) else { return };
-        for failure in
-            flow.sends.failures.iter().filter(|it| it.records > 0 && !matches!(it.kind, FailureKind::Refused(_)))
-        {
-            self.explain_records(failure.records, failure.at, |chain| chain.explain_vanished(topic, failure));
+        for failure in flow.sends.failures.iter().filter(|it| !matches!(it.kind, FailureKind::Refused(_))) {
+            let is_buffered = matches!(failure.kind, FailureKind::Buffered);
+            let processed = if is_buffered { flow.processed_in_producer(reader, failure.pid) } else { 0 };
+            if let records @ 1.. = failure.records.saturating_sub(processed) {
+                self.explain_records(records, failure.at, |chain| chain.explain_vanished(topic, failure));
+            }
         }
         for (partition, stored) in flow.logs() {
             let key = (topic.to_owned(), partition);
@@ -41,11 +43,14 @@ impl<'a> Chain<'a> {
                 });
             }
             let mut lost = flow.unprocessed(stored, reader, self.lab.log_start_offset(topic, partition)).lost;
-            if let Some(progress) = reader.and_then(|reader| stored.readers.get(reader)) {
+            let progress = reader.and_then(|reader| stored.readers.get(reader));
+            if let Some(progress) = progress {
                 lost = self.explain_skips(&key, stored, progress, lost);
             }
+            let passed = 0..progress.and_then(|progress| progress.cursor).unwrap_or(0);
             for gone in &stored.gone {
-                let reused = lost.take(&gone.offsets).len();
+                let reused = [&gone.offsets, &gone.withdrawn].map(|it| lost.take(&it.within(passed.clone())).len());
+                let reused = reused.iter().sum();
                 if reused > 0 {
                     self.explain_records(reused, self.lab.now(), |chain| {
                         Some(chain.explain_loss(&key, gone.details)?.detail(msg!(cause_offsets_reused)))
@@ -82,16 +87,30 @@ impl<'a> Chain<'a> {
     }
 
     fn explain_deleted_topic(&mut self, topic: &str, at: Time) -> Verdict {
-        let deleted = Change::TopicDeleted(topic.to_owned());
-        self.add_newest(at.as_micros(), |kind| has_change(kind, &deleted));
+        // With ZooKeeper, the controller reports a deletion only when it has ended.
+        let [created, deleted] = [Change::TopicCreated, Change::TopicDeleted].map(|change| change(topic.to_owned()));
+        let latest = self.log.newest(at.as_micros(), |it| {
+            has_change(&it.what, &deleted) || has_change(&it.what, &created) && it.at_us < at.as_micros()
+        });
+        if let Some(line) = latest.filter(|line| has_change(&line.what, &deleted)) {
+            self.add_event(line);
+        }
         Verdict::new(Diagnosis::TopicDeleted)
+    }
+
+    pub(super) fn is_recreated(&self, topic: &str) -> bool {
+        self.lab.ledger().flow(topic).is_some_and(|flow| flow.logs().any(|(_, stored)| stored.deleted_at.is_some()))
+    }
+
+    pub(super) fn add_recreation(&mut self, topic: &str, until: Time) {
+        for change in [Change::TopicDeleted, Change::TopicCreated].map(|change| change(topic.to_owned())) {
+            self.add_newest(until.as_micros(), |kind| has_change(kind, &change));
+        }
     }
 
     /// Explains a position that comes from a deleted topic with the same name.
     fn explain_recreation(&mut self, key: &PartitionKey, jump: &Jump) -> Verdict {
-        for change in [Change::TopicDeleted(key.0.clone()), Change::TopicCreated(key.0.clone())] {
-            self.add_newest(jump.at.as_micros(), |kind| has_change(kind, &change));
-        }
+        self.add_recreation(&key.0, jump.at);
         self.add_jump(key, jump);
         let is_reset = matches!(jump.kind, JumpKind::Position(Origin::OutOfRange | Origin::NoCommit));
         let detail = match self.reset_policy(jump).filter(|_| is_reset) {
@@ -182,7 +201,7 @@ impl<'a> Chain<'a> {
             self.add_deletion(key, None);
             self.verdict_for(pid, Diagnosis::OutOfRange)
         } else if jump.commit.is_some() {
-            Verdict::new(Diagnosis::OffsetsExpired)
+            self.explain_missing_offset(jump)
         } else if jump.from.is_some() {
             if let Some(previous) = jump.previous {
                 self.add_exit_or_pause(previous);

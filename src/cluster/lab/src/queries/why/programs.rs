@@ -140,17 +140,12 @@ impl Chain<'_> {
         self.explain_unknown_topic(at, pid).or_else(|| self.explain_failed_send(pid, at))
     }
 
-    /// The bootstrap node in a program's command line, if no node has responded to it yet.
+    /// The node that a program first tried to connect to, if no node has responded to it yet.
     pub(super) fn bootstrap_node(&self, pid: Pid) -> Option<i32> {
         if self.lab.activity.client_history().answered(pid).next().is_some() {
             return None;
         }
-        let command = self.lab.activity.commands().iter().rev().find(|command| command.pid == pid)?;
-        let is_named = |port: u16| {
-            let address = format!(":{port}");
-            command.line.split([' ', ',', '=']).any(|word| word.ends_with(&address))
-        };
-        self.lab.cluster().nodes.iter().find(|(_, node)| is_named(node.port)).map(|(id, _)| *id)
+        self.lab.activity.behavior(pid)?.first_node
     }
 
     /// Explains an unknown topic, including its deletion if it once existed.

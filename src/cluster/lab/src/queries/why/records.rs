@@ -53,7 +53,7 @@ impl Chain<'_> {
             Verdict::new(Diagnosis::StaleLeader).detail(msg!(cause_leader_changed, broker, leader))
         } else if had_them && self.log.newest(u64::MAX, is_power_cut).is_some() {
             Verdict::new(Diagnosis::Unflushed).detail(msg!(cause_broker, broker = leader))
-        } else if self.is_unclean(topic_partition, leader, epoch)? && !had_them {
+        } else if self.is_unclean(topic_partition, leader, epoch) == Some(true) && !had_them {
             Verdict::new(Diagnosis::UncleanElection).detail(msg!(cause_broker, broker = leader))
         } else if details.acks == 1 && broker != leader {
             Verdict::new(Diagnosis::AcksOne).detail(msg!(cause_leader_changed, broker, leader))

@@ -4,15 +4,18 @@ use super::{chain::Chain, losses::is_by_duration, verdict::Verdict};
 use crate::{
     messages::msg,
     observers::{
-        activity::PartitionKey,
+        activity::{Behavior, PartitionKey},
         ledger::flow::{Jump, JumpKind, Repeat},
     },
 };
 use ottla_client::flow::Origin;
-use ottla_view::{Diagnosis, LedgerEntryKind, Reader};
+use ottla_view::{Diagnosis, EventKind, EventLine, LedgerEntryKind, Reader};
+use ottla_wire::ApiKey;
+use ottla_world::Pid;
 
 /// The exit codes of a program that has closed its consumer: on its own, after Ctrl-C, and after SIGTERM.
 pub(super) const CLEAN_EXITS: [u8; 3] = [0, 130, 143];
+const DEFAULT_OFFSETS_RETENTION_MINUTES: u64 = 10_080;
 
 impl Chain<'_> {
     pub(super) fn explain_repeats(&mut self, topic: &str, reader: Option<&Reader>) {
@@ -37,6 +40,7 @@ impl Chain<'_> {
             Repeat::Copy(offset) => self
                 .explain_ledger_entry(LedgerEntryKind::Duplicated, key, *offset)
                 .or_else(|| Some(Verdict::new(Diagnosis::ProducerRetry))),
+            Repeat::Resent => Some(Verdict::new(Diagnosis::ResentAfterLoss)),
             Repeat::Rewind(jump) => self.explain_rewind(key, jump),
             Repeat::Overlap(pid) => {
                 self.explain_manual_assignment(*pid).or_else(|| self.explain_removal(*pid, u64::MAX))
@@ -54,15 +58,15 @@ impl Chain<'_> {
             (Origin::OutOfRange, _) => {
                 Some(Verdict::new(Diagnosis::ResetToStart).detail(msg!(cause_reset_policy, policy)))
             }
-            (Origin::Truncation, _) => None,
+            (Origin::Truncation, _) => Some(Verdict::new(Diagnosis::ResetToStart)),
             (_, Some(commit)) if commit.offset > jump.to && self.is_transactional(commit.pid) => {
                 self.add_exit_or_pause(commit.pid);
                 Some(Verdict::new(Diagnosis::AbortedOffsets))
             }
             (Origin::NoCommit, Some(_)) => {
-                Some(Verdict::new(Diagnosis::OffsetsExpired).detail(msg!(cause_reset_policy, policy)))
+                Some(self.explain_missing_offset(jump).detail(msg!(cause_reset_policy, policy)))
             }
-            (Origin::Committed, Some(commit)) if commit.offset > jump.to => None,
+            (Origin::Committed, Some(commit)) if commit.offset > jump.to => self.explain_lost_commit(jump),
             (Origin::Committed, Some(commit))
                 if commit.is_reset && !commit.is_used && jump.from != Some(commit.offset) =>
             {
@@ -75,8 +79,28 @@ impl Chain<'_> {
         }
     }
 
+    /// Explains why a group that had committed an offset has none.
+    pub(super) fn explain_missing_offset(&mut self, jump: &Jump) -> Verdict {
+        let deletions = [ApiKey::DeleteGroups, ApiKey::OffsetDelete].map(|key| key as i16);
+        let deletes = |(_, behavior): (Pid, &Behavior)| deletions.iter().any(|key| behavior.apis.contains(key));
+        let retention = self.lab.config().settings.get("offsets.retention.minutes");
+        let retention_minutes = retention.and_then(|it| it.parse().ok()).unwrap_or(DEFAULT_OFFSETS_RETENTION_MINUTES);
+        let is_old = jump.commit.is_some_and(|commit| jump.at.millis_since(commit.at) / 60_000 >= retention_minutes);
+        let lost =
+            if is_old || self.lab.activity.behaviors().any(deletes) { None } else { self.explain_lost_commit(jump) };
+        lost.unwrap_or_else(|| Verdict::new(Diagnosis::OffsetsExpired))
+    }
+
+    /// Explains an acknowledged commit that the coordinator no longer had.
+    fn explain_lost_commit(&mut self, jump: &Jump) -> Option<Verdict> {
+        let since_us = jump.commit?.at.as_micros();
+        let is_power_cut = |line: &EventLine| line.at_us >= since_us && line.what == EventKind::Exited { code: None };
+        self.add_event(self.log.newest(jump.at.as_micros(), is_power_cut)?);
+        Some(Verdict::new(Diagnosis::CommitLost))
+    }
+
     /// Explains a partition that two consumers read at once, if one of them has never joined the group.
-    fn explain_manual_assignment(&mut self, pid: ottla_world::Pid) -> Option<Verdict> {
+    fn explain_manual_assignment(&mut self, pid: Pid) -> Option<Verdict> {
         if self.lab.activity.members().get(pid).is_some() {
             return None;
         }

@@ -1,9 +1,9 @@
 //! Moves a topic's records between producers and logs, including the logs of deleted topics with its name.
 
-use super::{Flow, Gone, Stored};
+use super::{Flow, Gone, Stored, withdrawn::Place};
 use crate::observers::{
     ledger::{
-        EntryDetails,
+        Election, EntryDetails,
         batches::{SendState, SentBatch},
         partition::PartitionLedger,
     },
@@ -50,6 +50,14 @@ impl Flow {
         deleted.chain(&self.partitions).map(|(partition, stored)| (*partition, &**stored))
     }
 
+    /// A partition's log in the topic that has `generation` deleted ones before it.
+    pub(super) fn log_mut(&mut self, generation: usize, partition: i32) -> &mut Stored {
+        match generation < self.deleted.len() {
+            true => self.deleted[generation].stored(partition),
+            false => self.stored(partition),
+        }
+    }
+
     /// The number of aborted records.
     pub(crate) fn aborted(&self) -> u64 {
         self.logs().map(|(_, stored)| stored.aborted.len() + stored.truncated_aborts).sum()
@@ -59,7 +67,7 @@ impl Flow {
         let is_deleted = stored.deleted_at.is_some();
         let (mut lost, reachable) = match (reader, reader.and_then(|reader| stored.readers.get(reader))) {
             (_, Some(progress)) => {
-                (progress.outstanding.clone(), progress.reachable(log_start_offset..stored.records.end(), is_deleted))
+                (progress.outstanding.clone(), progress.reachable(log_start_offset..stored.end, is_deleted))
             }
             (Some(reader @ Reader::Group(_)), None) => {
                 let reads_committed = self.readers.get(reader).is_some_and(|state| state.reads_committed);
@@ -82,7 +90,9 @@ impl Flow {
         self.stored(partition).add((epoch, offsets.clone()), content);
         match (sent, content) {
             (Some(sent), _) if sent.state == SendState::Failed => self.stored(partition).excused.insert(offsets),
-            (Some(sent), _) => self.place(partition, sent),
+            (Some(sent), _) => {
+                self.place(partition, sent, Place { generation: self.deleted.len(), epoch, base: offsets.start })
+            }
             // The ledger keeps only the latest batches, and with `acks=0` any number can be on their way.
             (None, BatchContent::Records { request, .. }) => _ = self.sends.confirm(partition, request),
             (None, BatchContent::Marker { .. }) => {}
@@ -90,10 +100,11 @@ impl Flow {
     }
 
     /// Takes a batch that a log has got out of the count that had it.
-    fn place(&mut self, partition: i32, sent: &mut SentBatch) {
+    fn place(&mut self, partition: i32, sent: &mut SentBatch, place: Place) {
         if std::mem::replace(&mut sent.is_placed, true) {
             return;
         }
+        self.restore(partition, sent, place);
         match sent.state {
             SendState::Open => self.sends.senders.entry(sent.pid).or_default().stored += sent.records,
             SendState::Delivered if self.sends.confirm(partition, Some(sent.attempts[0].request)) => {}
@@ -109,54 +120,62 @@ impl Flow {
             if sent.state == SendState::Failed {
                 self.stored(partition).excused.insert(sent.offsets_at(base));
             }
-        } else if let Some((id, base)) = sent.in_deleted_topic.filter(|_| sent.state == SendState::Delivered)
-            && let Some(topic) = self.deleted.iter_mut().rfind(|topic| topic.id == id)
-        {
-            topic.stored(partition).excused.remove(sent.offsets_at(base));
-            sent.is_placed = true;
+        } else {
+            self.answer_withdrawn(partition, sent);
         }
     }
 
-    /// Drops a log from `end` on, which `leader` lacks in its epoch.
+    /// Drops a log from `end` on, which a new leader lacks.
     pub(in crate::observers::ledger) fn truncate(
         &mut self,
         partition: i32,
         end: i64,
         ledger: &PartitionLedger,
-        leader: (i32, i32),
+        election: &Election,
     ) {
-        let (stored, leader) = (Arc::make_mut(self.partitions.entry(partition).or_default()), Some(leader));
+        let (generation, leader) = (self.deleted.len(), Some((election.node, election.epoch)));
         for (epoch, offsets) in ledger.epochs.iter().filter(|(_, offsets)| offsets.end > end) {
+            let reused_at = (*epoch == election.epoch).then(|| Time::from_micros(election.line.at_us));
+            let stored = self.stored(partition);
             let mut rest = stored.records.within(end.max(offsets.start)..offsets.end).without(&stored.aborted);
             for sent in ledger.sent.values() {
                 let first = sent.log_offsets.first().filter(|base| **base >= end && offsets.contains(base));
                 let Some(&base) = first else { continue };
                 let is_counted = !rest.remove(sent.offsets_at(base)).is_empty();
+                let details = EntryDetails { leader, ..sent.details() };
+                let mut gone = Gone { reused_at, ..Gone::of_batch(sent, partition, (base, *epoch), details) };
                 match sent.state {
-                    // Its producer sends it again or refuses it.
-                    SendState::Open => self.sends.unstore(sent),
-                    SendState::Delivered | SendState::Abandoned if is_counted => {
-                        let details = EntryDetails { leader, ..sent.details() };
-                        stored.lose(Gone::of_batch(sent, partition, (base, *epoch), details), true);
+                    // Its producer sends it again, or has refused it.
+                    SendState::Open | SendState::Failed => {
+                        if sent.state == SendState::Open {
+                            self.sends.unstore(sent);
+                        }
+                        self.withdraw(partition, sent, Place { generation, epoch: *epoch, base }, reused_at);
+                        (gone.withdrawn, gone.samples) = (std::mem::take(&mut gone.offsets), Vec::new());
                     }
-                    _ => {}
+                    SendState::Delivered | SendState::Abandoned if is_counted => {}
+                    SendState::Delivered | SendState::Abandoned => continue,
                 }
+                self.stored(partition).lose(gone, true);
             }
             if !rest.is_empty() {
-                let (details, processed) = (EntryDetails { leader, ..EntryDetails::default() }, OrderedMap::new());
-                stored.lose(Gone { offsets: rest, epoch: *epoch, details, samples: Vec::new(), processed }, true);
+                let details = EntryDetails { leader, ..EntryDetails::default() };
+                let gone = Gone { offsets: rest, epoch: *epoch, reused_at, details, ..Gone::default() };
+                self.stored(partition).lose(gone, true);
             }
         }
-        stored.truncate(end);
+        self.forget_restored(partition, end);
+        self.stored(partition).truncate(end);
     }
 
     /// Returns the open batches of a partition that is being deleted to their producers, which will send them again.
     pub(in crate::observers::ledger) fn withdraw_batches(&mut self, partition: i32, ledger: &mut PartitionLedger) {
         ledger.sent.update_range(0..=u64::MAX, |_, sent| {
             let base = *sent.log_offsets.first().filter(|_| sent.state == SendState::Open)?;
+            let epoch = ledger.epochs.iter().rfind(|(_, offsets)| offsets.start <= base).map_or(0, |(epoch, _)| *epoch);
             self.sends.unstore(sent);
-            self.stored(partition).excused.insert(sent.offsets_at(base));
-            Some(Arc::new(SentBatch { in_deleted_topic: Some((self.topic_id, base)), ..SentBatch::clone(sent) }))
+            self.withdraw(partition, sent, Place { generation: self.deleted.len(), epoch, base }, None);
+            Some(Arc::new(SentBatch { was_in_deleted_topic: true, ..SentBatch::clone(sent) }))
         });
     }
 
@@ -177,7 +196,7 @@ impl Flow {
     }
 
     pub(in crate::observers::ledger) fn recreated(&mut self, now: Time) {
-        if let Some(topic) = self.deleted.last_mut() {
+        for topic in &mut self.deleted {
             topic.replaced_at.get_or_insert(now);
         }
     }
@@ -198,33 +217,34 @@ impl Flow {
         sent: Option<&mut SentBatch>,
     ) {
         let (partition, offsets) = (fact.partition.partition, fact.offsets.clone());
-        let Some(topic) = self.deleted.iter_mut().rfind(|topic| topic.id == fact.topic_id) else { return };
-        let stored = topic.stored(partition);
-        if let Some((_, original)) = sent.as_ref().and_then(|it| it.in_deleted_topic).filter(|it| it.0 == fact.topic_id)
-        {
-            return stored.add_copy(offsets, original);
+        let Some(generation) = self.deleted.iter().rposition(|topic| topic.id == fact.topic_id) else { return };
+        let place = Place { generation, epoch: fact.leader_epoch, base: offsets.start };
+        let Some(sent) = sent else {
+            return self.log_mut(generation, partition).add((place.epoch, offsets), fact.content);
+        };
+        sent.was_in_deleted_topic = true;
+        if sent.state == SendState::Open && !sent.is_placed {
+            return self.withdraw(partition, sent, place, None);
         }
-        stored.add((fact.leader_epoch, offsets.clone()), fact.content);
-        let Some(sent) = sent else { return };
-        sent.in_deleted_topic = Some((fact.topic_id, offsets.start));
-        if sent.is_placed || matches!(sent.state, SendState::Open | SendState::Failed) {
+        let stored = self.log_mut(generation, partition);
+        stored.add((place.epoch, offsets.clone()), fact.content);
+        if sent.is_placed || sent.state == SendState::Failed {
             stored.excused.insert(offsets);
         } else {
-            self.place(partition, sent);
+            self.place(partition, sent, place);
         }
     }
 
-    /// The log that a reader's records come from.
-    pub(super) fn read_from(&mut self, reader: &Reader, partition: i32, source: FetchSource) -> &mut Stored {
+    /// The generation of the topic that a reader's records come from.
+    pub(super) fn read_from(&mut self, reader: &Reader, partition: i32, source: FetchSource) -> usize {
         let is_source = |topic: &DeletedTopic| match source.topic_id.is_nil() {
             true => topic.replaced_at.is_none_or(|replaced_at| source.requested_at < replaced_at),
             false => topic.id == source.topic_id,
         };
-        if let Some(index) = self.deleted.iter().position(is_source) {
-            return self.deleted[index].stored(partition);
-        }
-        self.move_on(reader, partition);
-        self.stored(partition)
+        self.deleted.iter().position(is_source).unwrap_or_else(|| {
+            self.move_on(reader, partition);
+            self.deleted.len()
+        })
     }
 
     /// Records that a reader is done with a partition of the deleted topics.

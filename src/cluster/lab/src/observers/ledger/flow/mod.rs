@@ -5,6 +5,7 @@ mod logs;
 mod progress;
 mod sends;
 mod stored;
+mod withdrawn;
 
 pub(crate) use backlog::{Backlog, Sample};
 pub(crate) use logs::Unprocessed;
@@ -21,6 +22,8 @@ use ottla_wire::Uuid;
 use ottla_world::{Pid, Time};
 use sends::Sends;
 use std::sync::Arc;
+use stored::Fetch;
+use withdrawn::Withdrawn;
 
 /// The start of the group ID that a console consumer makes up.
 const GENERATED_GROUP: &str = "console-consumer-";
@@ -84,6 +87,7 @@ pub(crate) struct Flow {
     pub(super) topic_id: Uuid,
     /// The earlier topics with this name, oldest first.
     deleted: Vec<DeletedTopic>,
+    withdrawn: Vec<Withdrawn>,
     pub(crate) readers: OrderedMap<Reader, ReaderState>,
     meter: Meter,
     busy_until: Time,
@@ -138,7 +142,8 @@ impl Flow {
             FlowFact::Read { reader: info, partition, offsets, epoch, source, age_ms, handling } => {
                 let (reader, state) = self.join(pid, info);
                 state.meter.add(at, offsets.end.abs_diff(offsets.start));
-                let stored = self.read_from(&reader, partition.partition, *source);
+                let log = (self.read_from(&reader, partition.partition, *source), partition.partition);
+                let stored = self.log_mut(log.0, log.1);
                 let progress = stored.progress(&reader, info.reads_committed);
                 progress.advance(at, pid, offsets, *handling);
                 if handling.is_done() {
@@ -146,8 +151,10 @@ impl Flow {
                     if is_new {
                         progress.longest_delay_ms = progress.longest_delay_ms.max(*age_ms);
                     }
-                    let kept = stored.process_gone(&reader, *epoch, offsets.clone());
-                    stored.process(&reader, pid, kept, *handling);
+                    let fetch = Fetch { epoch: *epoch, requested_at: source.requested_at };
+                    let kept = stored.process_gone(&reader, fetch, offsets.clone());
+                    let kept = self.process_withdrawn((&reader, pid), log, (fetch, kept), *handling);
+                    self.log_mut(log.0, log.1).process(&reader, pid, &kept, *handling);
                     if !is_new && let Some(state) = self.readers.get_mut(&reader) {
                         state.backlog.samples.clear();
                     }
@@ -234,6 +241,9 @@ impl Flow {
                 counts[CountKind::Processed] += progress.processed;
                 counts[CountKind::Twice] += progress.repeated.len() + progress.truncated_repeats;
             }
+        }
+        if let Some(reader) = reader {
+            self.count_withdrawn(reader, &mut counts);
         }
         let state = reader.and_then(|reader| self.readers.get(reader));
         CountRow {

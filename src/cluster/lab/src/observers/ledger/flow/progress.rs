@@ -59,6 +59,8 @@ pub(crate) struct Jump {
 pub(crate) enum Repeat {
     /// They are in the log again, from this offset.
     Copy(i64),
+    /// A log lost them before their acknowledgement, and their producer sent them again.
+    Resent,
     /// The reader went back.
     Rewind(Jump),
     /// This consumer continued to work after another had taken over.
@@ -99,6 +101,8 @@ pub(crate) struct Progress {
     pub(crate) passed: Vec<(Jump, Ranges)>,
     pub(crate) repeats: Vec<(Repeat, Ranges)>,
     pub(crate) repeated: Ranges,
+    /// The records that it has also got at other offsets, which the log has lost.
+    pub(super) resent: Ranges,
     /// The number of repeated records that are no longer in the log.
     pub(super) truncated_repeats: u64,
     /// The latest consumer that worked on the partition without holding it.
@@ -215,6 +219,10 @@ impl Progress {
             self.intruder = Some(pid);
             return;
         }
+        // The application can still have a record when its consumer's position is reset.
+        if offsets.end <= self.holder_start && handling.is_done() && !self.predates_topic {
+            return;
+        }
         if self.cursor.or(self.predates_topic.then_some(0)).is_some_and(|cursor| cursor < offsets.start) {
             self.jump(at, JumpKind::Gap, offsets.start, Some(pid));
         }
@@ -236,7 +244,8 @@ impl Progress {
         let Some(first) = again.first() else { return };
         self.repeated.add(&again);
         let rewind = || self.jumps.iter().rfind(|jump| (jump.to..jump.from.unwrap_or(0)).contains(&first));
-        let repeat = (copy.map(Repeat::Copy).or_else(|| rewind().copied().map(Repeat::Rewind)))
+        let repeat = (copy.map(Repeat::Copy).or(self.resent.contains(first).then_some(Repeat::Resent)))
+            .or_else(|| rewind().copied().map(Repeat::Rewind))
             .or(self.intruder.map(Repeat::Overlap))
             .unwrap_or(Repeat::Again(pid));
         let has_room = self.repeats.len() < MAX_REPEATS;
@@ -250,6 +259,7 @@ impl Progress {
     /// Forgets the offsets from `end` on, which other records will get.
     pub(super) fn truncate(&mut self, end: i64) {
         self.outstanding.remove(end..i64::MAX);
+        self.resent.remove(end..i64::MAX);
         self.passed.iter_mut().for_each(|(_, offsets)| drop(offsets.remove(end..i64::MAX)));
         self.truncated_repeats += self.repeated.remove(end..i64::MAX).len();
     }

@@ -12,12 +12,29 @@ use ottla_view::{CountedRecord, Reader};
 use ottla_world::{Pid, Time};
 use std::{ops::Range, sync::Arc};
 
+/// What tells fetched records from others with the same offsets.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Fetch {
+    pub(super) epoch: Option<i32>,
+    pub(super) requested_at: Time,
+}
+
+impl Fetch {
+    pub(super) fn is_from(self, epoch: i32, reused_at: Option<Time>) -> bool {
+        self.epoch == Some(epoch) && reused_at.is_none_or(|reused_at| self.requested_at < reused_at)
+    }
+}
+
 /// Records that a leader had, and a later one does not.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Gone {
     pub(crate) offsets: Ranges,
+    /// The offsets of further records, which their producers have sent again or refused.
+    pub(crate) withdrawn: Ranges,
     /// The leader epoch in which they were appended.
     pub(crate) epoch: i32,
+    /// When their leader came back without them, if it kept its epoch. Later records have the same epoch and offsets.
+    pub(super) reused_at: Option<Time>,
     pub(crate) details: EntryDetails,
     pub(crate) samples: Vec<CountedRecord>,
     /// The offsets that each reader had processed by then.
@@ -32,7 +49,7 @@ impl Gone {
         details: EntryDetails,
     ) -> Gone {
         let samples = sent.contents.iter().flat_map(|batch| samples_of(batch, Some((partition, base)))).collect();
-        Gone { offsets: sent.offsets_at(base).into(), epoch, details, samples, processed: OrderedMap::new() }
+        Gone { offsets: sent.offsets_at(base).into(), epoch, details, samples, ..Gone::default() }
     }
 
     pub(crate) fn lost_for(&self, reader: Option<&Reader>) -> Ranges {
@@ -45,10 +62,12 @@ impl Gone {
 pub(crate) struct Stored {
     /// The offsets of the records, without transaction markers and second copies.
     pub(crate) records: Ranges,
+    /// The log end offset.
+    pub(super) end: i64,
     pub(crate) aborted: Ranges,
     /// The number of aborted records that the log no longer has.
     pub(super) truncated_aborts: u64,
-    /// The records that are not lost if a reader skips them: their producer has reported an error, or sends them again.
+    /// The records that are not lost if a reader skips them: their producer has reported an error, or has sent them again.
     pub(super) excused: Ranges,
     /// The records of each producer ID's open transaction.
     pub(super) open: OrderedMap<i64, Ranges>,
@@ -62,11 +81,13 @@ pub(crate) struct Stored {
 
 impl Stored {
     pub(in crate::observers::ledger) fn add_copy(&mut self, offsets: Range<i64>, original: i64) {
+        self.end = offsets.end;
         self.copies.push((offsets, original));
     }
 
     /// Adds a batch of a leader epoch. An earlier leader can return with records that were gone.
     pub(super) fn add(&mut self, (epoch, offsets): (i32, Range<i64>), content: BatchContent) {
+        self.end = offsets.end;
         match content {
             BatchContent::Marker { producer_id, committed } => return self.end_transaction(producer_id, committed),
             BatchContent::Records { transaction: Some(id), .. } => {
@@ -74,9 +95,10 @@ impl Stored {
             }
             BatchContent::Records { .. } => {}
         }
-        self.records.insert(offsets.clone());
-        self.readers.values_mut().for_each(|progress| progress.outstanding.insert(offsets.clone()));
-        let has_them = |gone: &&mut Arc<Gone>| gone.epoch == epoch && gone.offsets.contains(offsets.start);
+        self.add_records(offsets.clone());
+        let has_them = |gone: &&mut Arc<Gone>| {
+            (gone.epoch, gone.reused_at) == (epoch, None) && gone.offsets.contains(offsets.start)
+        };
         let Some(gone) = self.gone.iter_mut().find(has_them).map(Arc::make_mut) else { return };
         gone.offsets.remove(offsets.clone());
         for (reader, processed) in &mut gone.processed {
@@ -84,6 +106,11 @@ impl Stored {
                 processed.remove(offsets.clone()).iter().for_each(|range| drop(progress.outstanding.remove(range)));
             }
         }
+    }
+
+    pub(super) fn add_records(&mut self, offsets: Range<i64>) {
+        self.readers.values_mut().for_each(|progress| progress.outstanding.insert(offsets.clone()));
+        self.records.insert(offsets);
     }
 
     fn end_transaction(&mut self, producer_id: i64, committed: bool) {
@@ -103,10 +130,12 @@ impl Stored {
                 .map(|range| Ranges::from(range.clone()).without(&progress.outstanding.within(range)));
             processed.for_each(|offsets| new.processed.entry(reader.clone()).or_default().add(&offsets));
         }
-        let cause = |gone: &Gone| (gone.epoch, gone.details.acks, gone.details.leader, gone.details.is_stale);
+        let cause =
+            |gone: &Gone| (gone.epoch, gone.reused_at, gone.details.acks, gone.details.leader, gone.details.is_stale);
         match self.gone.iter_mut().rfind(|old| cause(old) == cause(&new)).map(Arc::make_mut) {
             Some(old) => {
                 old.offsets.add(&new.offsets);
+                old.withdrawn.add(&new.withdrawn);
                 old.samples.extend(new.samples.into_iter().take(MAX_SAMPLES.saturating_sub(old.samples.len())));
                 for (reader, offsets) in new.processed {
                     old.processed.entry(reader).or_default().add(&offsets);
@@ -118,6 +147,7 @@ impl Stored {
 
     /// Forgets the log from `end` on.
     pub(super) fn truncate(&mut self, end: i64) {
+        self.end = self.end.min(end);
         self.truncated_aborts += self.aborted.remove(end..i64::MAX).len();
         for offsets in [&mut self.records, &mut self.excused].into_iter().chain(self.open.values_mut()) {
             offsets.remove(end..i64::MAX);
@@ -142,9 +172,9 @@ impl Stored {
     }
 
     /// Counts the records that a consumer had fetched before they were gone. Returns the offsets that the log still has.
-    pub(super) fn process_gone(&mut self, reader: &Reader, epoch: Option<i32>, offsets: Range<i64>) -> Range<i64> {
+    pub(super) fn process_gone(&mut self, reader: &Reader, fetch: Fetch, offsets: Range<i64>) -> Range<i64> {
         let mut end = offsets.end;
-        for gone in self.gone.iter_mut().filter(|gone| Some(gone.epoch) == epoch) {
+        for gone in self.gone.iter_mut().filter(|gone| fetch.is_from(gone.epoch, gone.reused_at)) {
             let Some(first) = gone.offsets.within(offsets.clone()).first() else { continue };
             end = end.min(first);
             let new = gone.lost_for(Some(reader)).within(offsets.clone());
@@ -156,7 +186,11 @@ impl Stored {
         offsets.start..end
     }
 
-    pub(super) fn process(&mut self, reader: &Reader, pid: Pid, offsets: Range<i64>, handling: Handling) {
+    pub(super) fn process(&mut self, reader: &Reader, pid: Pid, offsets: &Ranges, handling: Handling) {
+        offsets.iter().for_each(|range| self.process_range(reader, pid, range, handling));
+    }
+
+    fn process_range(&mut self, reader: &Reader, pid: Pid, offsets: Range<i64>, handling: Handling) {
         let Some(progress) = self.readers.get_mut(reader) else { return };
         for range in self.records.within(offsets.start.max(progress.start)..offsets.end).iter() {
             progress.process(pid, range, handling, None);
