@@ -228,8 +228,8 @@ fix-hot-partition = More consumers do not help. Choose keys that spread more eve
 
 ignored-write-error = The application carried on although a write had failed.
 fix-ignored-write-error = Check the result of every send, also of a dead letter or in a transaction. If one fails, send it again, abort or exit, because any later commit also covers the failed record.
-committed-at-exit = The application committed its position on its way out, although its work had failed.
-fix-committed-at-exit = Commit only after processing and every send have succeeded: not in a finally block, and not with auto-commit, which makes close() commit.
+committed-at-exit = The application committed its position although its work had failed, and then exited.
+fix-committed-at-exit = Check the result of every send. Commit only after processing and every send have succeeded: not in a finally block, and not with auto-commit, which makes close() commit.
 skipped-after-error = After an error, the application skipped valid records.
 fix-skipped-after-error = If a database or service fails, keep retrying or exit without committing. Skip only a record that is invalid itself, and not the rest of its batch.
 seen-too-early = The application ignored a redelivered record whose output it had never written.
