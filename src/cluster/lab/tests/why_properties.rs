@@ -230,11 +230,15 @@ fn check(seed: u64) -> (Vec<Diagnosis>, Vec<String>) {
     (named, complaints)
 }
 
+/// In 69, a group has removed its only consumer, which still works on the records of its last poll.
+const REGRESSION_SEEDS: [u64; 1] = [69];
+
 /// `OTTLA_PROPERTY_RUNS` sets the number of seeds.
 #[test]
 fn each_cause_is_possible_and_each_prediction_comes_true() {
     let seeds = std::env::var("OTTLA_PROPERTY_RUNS").map_or(8, |runs| runs.parse().unwrap());
-    let (named, complaints): (Vec<_>, Vec<_>) = (1..=seeds).map(check).unzip();
+    let (named, complaints): (Vec<_>, Vec<_>) =
+        (1..=seeds).chain(REGRESSION_SEEDS.into_iter().filter(|seed| *seed > seeds)).map(check).unzip();
     let first_complaints = Vec::from_iter(complaints.iter().filter_map(|all| all.first().cloned()));
     assert!(first_complaints.is_empty(), "{}", first_complaints.join("\n"));
     for diagnosis in [Diagnosis::TooSlow, Diagnosis::AfterOutage, Diagnosis::FollowerDown] {

@@ -94,7 +94,9 @@ impl<'a> Chain<'a> {
         {
             return Some(self.verdict_for(*pid, Diagnosis::Unassigned));
         }
-        consumers.into_iter().find_map(|pid| self.explain_not_joined(pid))
+        // A consumer that the group has removed finishes the records that it has, and only then joins again.
+        let not_joined = consumers.iter().find_map(|pid| self.explain_not_joined(*pid));
+        not_joined.or_else(|| self.explain_removal(last.filter(|pid| consumers.contains(pid))?, u64::MAX))
     }
 
     /// Explains a group without consumers by the end of the one that read a partition last.
